@@ -157,7 +157,7 @@ public final class Belt {
                         new AccountCommands(),
                         new ProviderCommands(),
                         new UpCommands(),
-                        new PlanCommands((words, io) -> run(words, io, tree())),
+                        new PlanCommands((words, io) -> run(words, io, tree()), Belt::findSpec),
                         new PlayCommands(),
                         new InventoryCommands(),
                         new NodeCommands(),
@@ -183,6 +183,10 @@ public final class Belt {
                         new ImportCommands(),
                         new BasicCommands());
         return new Tree(catalogs);
+    }
+
+    private static Optional<Spec> findSpec(List<String> words) {
+        return Optional.ofNullable(Dispatch.of(words, tree()).command()).map(Command::spec);
     }
 
     private int dispatch(List<String> words) throws InterruptedException {

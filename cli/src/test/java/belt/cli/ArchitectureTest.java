@@ -8,10 +8,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import belt.cli.command.LockedRun;
 import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ChangePolicy;
 import belt.core.testkit.ArchitectureContract;
 import belt.operations.access.api.Apis;
+import belt.operations.access.mirror.ClusterLock;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -180,6 +182,21 @@ class ArchitectureTest extends ArchitectureContract {
                 .accessField(System.class, "out")
                 .orShould()
                 .accessField(System.class, "err")
+                .check(main());
+    }
+
+    @Test
+    void onlyTheCommandRunnerTakesTheClusterLock() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ClusterLock.class.getPackageName())
+                .and(not(type(LockedRun.class)))
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it takes or releases the lock",
+                                access ->
+                                        access.getTargetOwner().isEquivalentTo(ClusterLock.class)))
                 .check(main());
     }
 }

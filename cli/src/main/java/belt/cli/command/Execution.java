@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import belt.cli.term.VisibleText;
 import belt.core.Deadline;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A command's changes and the doing of them. This is where a plan and a run part: a plan prints the changes and what the run
@@ -35,6 +37,9 @@ public final class Execution {
     private final Call call;
     private final Planning planning;
     private final List<Step> inPlan = new ArrayList<>();
+    private final List<Object> inputs = new ArrayList<>();
+    private final List<PlannedChange> consequences = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
 
     /// In the order in which they were given; one that does not hold ends the command.
     private final List<Deadline.Condition> beforeWork = new ArrayList<>();
@@ -69,7 +74,43 @@ public final class Execution {
     ///
     /// @param value of JSON: texts, numbers, lists, maps, objects
     public Execution binding(Object value) {
+        inputs.add(value);
         return noting(() -> PlanInputs.add(value));
+    }
+
+    /// A line at the end of the plan, such as its cost.
+    public Execution remarking(String text) {
+        remarks.add(text);
+        return this;
+    }
+
+    /// Adds what happens to tasks and volumes to the plan.
+    ///
+    /// @param confirmation the guard's method that shows it and asks
+    public Execution guarded(RelocationGuard guard, Consumer<RelocationGuard> confirmation) {
+        consequences.addAll(guard.relocation().planned());
+        return guarded(() -> confirmation.accept(guard));
+    }
+
+    public boolean changes() throws InterruptedException {
+        return planning.changes().stream().anyMatch(PlannedChange::changes);
+    }
+
+    /// The values given to {@link #binding}.
+    public List<Object> inputs() {
+        return List.copyOf(inputs);
+    }
+
+    /// The plan as `--plan` prints it.
+    public List<String> lines() throws InterruptedException {
+        return Stream.of(
+                        PlannedChange.lines(planning.changes()),
+                        PlannedChange.lines(consequences),
+                        remarks)
+                .flatMap(List::stream)
+                .map(VisibleText::of)
+                .flatMap(String::lines)
+                .toList();
     }
 
     /// What only a plan says, below its changes.
@@ -86,7 +127,7 @@ public final class Execution {
     /// A run that changes nothing does only this.
     public Execution unlessUnchanged(Step instead) {
         beforeWork.add(() -> {
-            boolean changes = planning.changes().stream().anyMatch(PlannedChange::changes);
+            boolean changes = changes();
             if (!changes) {
                 instead.run();
             }
@@ -137,6 +178,10 @@ public final class Execution {
             for (Step step : inPlan) {
                 step.run();
             }
+            remarks.forEach(call.out()::remark);
+            return Exit.DONE;
+        }
+        if (PlanReview.CURRENT.isBound() && !PlanReview.CURRENT.get().approves(this)) {
             return Exit.DONE;
         }
         for (Deadline.Condition each : beforeWork) {

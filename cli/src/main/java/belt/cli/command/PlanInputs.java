@@ -17,10 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -39,7 +43,10 @@ public final class PlanInputs {
 
     private final List<String> digests = new ArrayList<>();
     private final List<PlannedChange> changes = new ArrayList<>();
+    private final Map<Path, String> fileDigests = new HashMap<>();
+    private final Set<Path> sources = new LinkedHashSet<>();
     private final Path planFile;
+    private boolean hasSpecs;
 
     /// @param planFile is no input, even if a word of the command names it
     public PlanInputs(Path planFile) {
@@ -51,7 +58,19 @@ public final class PlanInputs {
     /// @param value of JSON: texts, numbers, lists, maps, objects
     public static void add(Object value) {
         if (CURRENT.isBound()) {
-            CURRENT.get().digests.add(Sha256.ofText(Json.compact(sorted(value))));
+            PlanInputs inputs = CURRENT.get();
+            inputs.digests.add(inputs.digest(value));
+        }
+    }
+
+    private String digest(Object value) {
+        return Sha256.ofText(Json.compact(sorted(value)));
+    }
+
+    /// Notes a file that specs were made from, for {@link #findModifiedAfterPlan}.
+    public static void addSource(Path file) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().sources.add(file);
         }
     }
 
@@ -88,15 +107,34 @@ public final class PlanInputs {
         }
     }
 
-    /// Collects what a command adds while it plans, and the files that its words name: `FILE`, `--option=FILE`, `@FILE`.
+    /// Collects what a command adds while it runs.
     ///
-    /// @param plan runs the command, and returns its exit code
-    public int collect(List<String> words, Io io, IntSupplier plan) {
-        int result = ScopedValue.where(CURRENT, this).call(plan::getAsInt);
-        if (result == Exit.DONE || result == Exit.CHANGES) {
-            words.forEach(word -> addFile(word, io.path(word.replaceFirst("^(.*=)?@?", ""))));
-        }
-        return result;
+    /// @return the command's exit code
+    public int collect(IntSupplier command) {
+        return ScopedValue.where(CURRENT, this).call(command::getAsInt);
+    }
+
+    /// Adds the files that a command's words name: `FILE`, `--option=FILE`, `@FILE`.
+    public void addNamedFiles(List<String> words, Io io) {
+        words.forEach(word -> addFile(word, io.path(word.replaceFirst("^(.*=)?@?", ""))));
+    }
+
+    /// Whether these values are among the inputs, and no file has changed since it was added.
+    public boolean stillHold(List<Object> values) {
+        return values.stream().map(this::digest).allMatch(digests::contains)
+                && fileDigests.entrySet().stream()
+                        .allMatch(each -> digestOfFile(each.getKey()).equals(each.getValue()));
+    }
+
+    /// Whether the digest covers specs, whose encoding differs between releases.
+    public boolean hasSpecs() {
+        return hasSpecs;
+    }
+
+    /// An input file that is newer than the saved plan.
+    public Optional<Path> findModifiedAfterPlan() {
+        long saved = planFile.toFile().lastModified();
+        return sources.stream().filter(file -> file.toFile().lastModified() > saved).findFirst();
     }
 
     /// Hands a command's changes to the plan that is being saved or applied, if there is one.
@@ -111,10 +149,15 @@ public final class PlanInputs {
     }
 
     private void addFile(String name, Path file) {
+        if (Files.isRegularFile(file) && !file.equals(planFile)) {
+            digests.add(name + " " + fileDigests.computeIfAbsent(file, PlanInputs::digestOfFile));
+            sources.add(file);
+        }
+    }
+
+    private static String digestOfFile(Path file) {
         try {
-            if (Files.isRegularFile(file) && !file.equals(planFile)) {
-                digests.add(name + " " + Sha256.ofFile(file));
-            }
+            return Sha256.ofFile(file);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
@@ -125,11 +168,12 @@ public final class PlanInputs {
                 RequestProblem.BAD_VALUE, "cannot read " + path + ": " + FileFailure.reason(e), e);
     }
 
-    private static @Nullable Object sorted(@Nullable Object value) {
+    private @Nullable Object sorted(@Nullable Object value) {
         return switch (value) {
             case JsonObject object -> sorted(object.members());
-            case List<?> list -> list.stream().<@Nullable Object>map(PlanInputs::sorted).toList();
+            case List<?> list -> list.stream().<@Nullable Object>map(this::sorted).toList();
             case Map<?, ?> map -> {
+                hasSpecs |= map.containsKey("Name") || map.containsKey("ContainerSpec");
                 var members = new TreeMap<String, @Nullable Object>();
                 map.forEach((name, each) -> members.put(String.valueOf(name), sorted(each)));
                 yield members;

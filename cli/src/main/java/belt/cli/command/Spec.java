@@ -63,6 +63,7 @@ public final class Spec {
     private String noPlan = "";
     private boolean recorded = true;
     private boolean hidden;
+    private boolean plansOnce;
     private boolean takesNodes;
     private ToIntFunction<BeltException> exits = Exit::of;
     private Function<String, Optional<BeltException>> strangers = _ -> Optional.empty();
@@ -141,6 +142,17 @@ public final class Spec {
     public Spec unrecorded() {
         this.recorded = false;
         return this;
+    }
+
+    /// Declares that it changes nothing before it has given its complete plan to {@link Execution},
+    /// and then executes that plan. `belt apply` runs such a command once.
+    public Spec executingItsPlan() {
+        this.plansOnce = true;
+        return this;
+    }
+
+    public boolean executesItsPlan() {
+        return plansOnce;
     }
 
     /// Keeps it out of the help.

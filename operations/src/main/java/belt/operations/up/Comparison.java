@@ -1,8 +1,11 @@
 package belt.operations.up;
 
+import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.VolumeState;
+import belt.operations.machines.machine.CreationOperations;
+import belt.operations.machines.machine.MachineOperations;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -70,6 +73,12 @@ public record Comparison(
         var every =
                 new ArrayList<>(
                         new FileRules(file, compose, clusterContext).around(steps, all, apis));
+        every.addAll(
+                0,
+                new UnfinishedOrders(
+                                new CreationOperations(clusterContext, Progress.NONE),
+                                new MachineOperations(clusterContext, Progress.NONE))
+                        .cancellations(file, currentState, steps));
         if (whole) {
             every.addAll(GroupsPart.steps(file, all, clusterContext));
         }

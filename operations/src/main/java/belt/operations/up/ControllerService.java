@@ -9,6 +9,8 @@ import belt.core.Secret;
 import belt.core.Sha256;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.join.NodeChanges;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -126,18 +128,16 @@ final class ControllerService {
         return program.digest() + " " + secretName();
     }
 
-    void install(List<Machine> managers, ClusterChanges changes, Progress progress)
+    void install(List<Machine> managers, Apis apis, NodeChanges nodes, Progress progress)
             throws InterruptedException {
         context.cluster().markShared();
         program.install(managers, progress);
         for (Machine machine : managers) {
-            changes.nodes()
-                    .changeLabels(
-                            machine.name(),
-                            labels ->
-                                    NodeLabels.with(labels, GroupLabels.PROGRAM, program.digest()));
+            nodes.changeLabels(
+                    machine.name(),
+                    labels -> NodeLabels.with(labels, GroupLabels.PROGRAM, program.digest()));
         }
-        ClusterClient manager = changes.manager();
+        ClusterClient manager = apis.manager().client();
         String secret =
                 secrets(manager)
                         .filter(each -> each.name().equals(secretName()))

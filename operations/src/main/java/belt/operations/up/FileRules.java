@@ -85,20 +85,43 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                         .anyMatch(each -> each.provider().equals(provider));
     }
 
-    /// Opens the ports that the cluster has chosen, once the services exist.
-    public void finish(Apis apis) throws InterruptedException {
-        finish(live(apis));
+    void apply(RuleChange change) throws InterruptedException {
+        new KeptRules(clusterContext).apply(change);
     }
 
-    void finish(Map<String, List<PublishedPort>> live) throws InterruptedException {
+    void applyToSites(RuleChange change, Set<String> managers) throws InterruptedException {
+        apply(change);
+        new SiteRules(clusterContext).remember(managers);
+    }
+
+    void followSites() throws InterruptedException {
+        new SiteRules(clusterContext).follow();
+    }
+
+    /// Opens the ports that the cluster has chosen, once the services exist.
+    void openChosenPorts(String provider) throws InterruptedException {
+        openChosenPorts(provider, live(Apis.of(clusterContext)));
+    }
+
+    void openChosenPorts(String provider, Map<String, List<PublishedPort>> live)
+            throws InterruptedException {
+        RuleChange change =
+                new KeptRules(clusterContext)
+                        .set(provider, Purpose.PUBLISHED, wanted(provider, live));
+        if (!change.isEmpty()) {
+            clusterContext.out().say(change.planned().line());
+        }
+    }
+
+    /// Updates the folder's record where a firewall already has the right rules, so that new regions get them too. Changes no firewall.
+    void recordExisting() throws InterruptedException {
         var kept = new KeptRules(clusterContext);
+        Map<String, List<PublishedPort>> live = live(Apis.of(clusterContext));
         for (String provider : providers()) {
             List<FirewallRule> wanted = wanted(provider, live);
-            if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)) {
-                RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted);
-                if (!change.isEmpty()) {
-                    clusterContext.out().say(change.planned().line());
-                }
+            if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)
+                    && kept.plan(provider, Purpose.PUBLISHED, wanted).isEmpty()) {
+                kept.set(provider, Purpose.PUBLISHED, wanted);
             }
         }
     }

@@ -4,7 +4,6 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
-import belt.provider.MachineState;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -29,7 +28,7 @@ final class SizeNames {
     }
 
     private static boolean differs(ClusterFile.Machines group, Machine machine) {
-        return machine.state() != MachineState.NEW
+        return !UnfinishedOrders.isHalfMade(machine)
                 && machine.provider().equals(group.provider())
                 && !machine.size().equals(group.size())
                 && group.names().contains(machine.name());

@@ -53,7 +53,7 @@ public final class StateReader {
                         .map(Apis.Reached::client)
                         .findFirst();
         return new CurrentState(
-                UpRunner.byName(machines),
+                machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
                 made(file, clusterContext, machines),
                 names,
                 outdated(answering),

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a file with the current state. Changes nothing.
@@ -72,7 +73,9 @@ public final class UpPlanner {
             return nodes(groups, currentState);
         }
         var steps = new ArrayList<>(nodes(own, currentState));
-        steps.add(new UpStep.CheckServers(file, servers));
+        steps.add(
+                new UpStep.CheckServers(
+                        file, servers, Stream.concat(steps.stream(), others.stream()).toList()));
         steps.addAll(others);
         return steps;
     }
@@ -120,7 +123,7 @@ public final class UpPlanner {
 
     private static void refuseRebuild(
             ClusterFile.Machines group, String size, @Nullable Machine machine) {
-        if (machine == null || machine.state() == MachineState.NEW) {
+        if (machine == null || UnfinishedOrders.isHalfMade(machine)) {
             return;
         }
         boolean otherSize = !group.size().equals(machine.size()) && !size.equals(machine.size());
@@ -268,19 +271,5 @@ public final class UpPlanner {
         if (!superfluous.isEmpty()) {
             steps.add(new UpStep.RemoveMachines(superfluous));
         }
-    }
-
-    /// The steps that remove everything.
-    public static List<UpStep> planDown(String cluster, CurrentState currentState) {
-        var steps = new ArrayList<UpStep>();
-        if (!currentState.machines().isEmpty()) {
-            steps.add(
-                    new UpStep.RemoveMachines(
-                            currentState.machines().keySet().stream()
-                                    .sorted(belt.core.NaturalOrder.INSTANCE)
-                                    .toList()));
-        }
-        steps.add(new UpStep.ForgetCluster(cluster));
-        return List.copyOf(steps);
     }
 }

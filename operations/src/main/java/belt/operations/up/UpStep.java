@@ -10,21 +10,46 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.plan.Step;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// One thing that `up` or `down` does.
-public sealed interface UpStep {
-    PlannedChange planned();
+/// One change that `up` makes. Each can be repeated, so a second run completes an interrupted one.
+public sealed interface UpStep extends Step<UpTarget> {
+    /// A step that adds machines to the {@link ProvisioningBatch}. Consecutive ones run in parallel.
+    sealed interface Provisioning extends UpStep {}
+
+    /// Cancels machines that an unfinished order has not bought and that the file no longer describes.
+    ///
+    /// @param operation the order's id in the journal
+    record CancelOrder(String operation, List<String> names, String provider, String size)
+            implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(
+                    "order", String.join(", ", names), provider + " " + size + ", unfinished");
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.machines().cancel(operation, names);
+        }
+    }
 
     record MakeMachines(ClusterFile.Machines group, List<String> names) implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
                     "machine", String.join(", ", names), group.provider() + " " + group.size());
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.machines().create(group, names);
         }
     }
 
@@ -33,19 +58,33 @@ public sealed interface UpStep {
         public PlannedChange planned() {
             return PlannedChange.update("machine", String.join(", ", names), "start");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.machines().start(names);
+        }
     }
 
     /// Makes nodes of machines: engine, certificates, bundle, kernel settings, beltd.
-    record Provision(ClusterFile.Machines group, List<String> names) implements UpStep {
+    record Provision(ClusterFile.Machines group, List<String> names) implements Provisioning {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
                     "node", String.join(", ", names), group.engine() ? "engine, beltd" : "beltd");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.machines().amend(group, names);
+            target.provisioning().add(names, group.system());
+        }
     }
 
     /// Compares what own servers have said of their networks with the rest of the file.
-    record CheckServers(ClusterFile file, List<String> names) implements UpStep {
+    ///
+    /// @param steps the plan's other steps for machines
+    record CheckServers(ClusterFile file, List<String> names, List<UpStep> steps)
+            implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
@@ -53,14 +92,24 @@ public sealed interface UpStep {
                     String.join(", ", names),
                     "check addresses and site before other machines are made");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.servers().run(file, names, steps);
+        }
     }
 
     /// Repairs nodes whose engine or beltd does not answer.
-    record Repair(List<String> names) implements UpStep {
+    record Repair(List<String> names) implements Provisioning {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
                     "node", String.join(", ", names), "repair: does not answer");
+        }
+
+        @Override
+        public void execute(UpTarget target) {
+            target.provisioning().add(names, Optional.empty());
         }
     }
 
@@ -71,13 +120,23 @@ public sealed interface UpStep {
             return PlannedChange.update(
                     "node", String.join(", ", names), "update beltd; tasks go on");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.machines().update(names);
+        }
     }
 
     /// Loads an image that belt makes itself into engines that lack it.
-    record LoadImage(String image, List<String> names) implements UpStep {
+    record LoadImage(String image, List<String> names) implements Provisioning {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create("image", image, "on " + String.join(", ", names));
+        }
+
+        @Override
+        public void execute(UpTarget target) {
+            target.provisioning().add(names, Optional.empty());
         }
     }
 
@@ -91,6 +150,11 @@ public sealed interface UpStep {
                             + node
                             + (pool.equals(PoolRequest.NONE) ? "" : ", address pool " + pool));
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().init(node, pool);
+        }
     }
 
     record Join(List<String> names, boolean manager) implements UpStep {
@@ -99,6 +163,11 @@ public sealed interface UpStep {
             return PlannedChange.create(
                     "join", String.join(", ", names), manager ? "as managers" : "as workers");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().join(names, manager);
+        }
     }
 
     record ChangeRole(String name, String id, boolean manager) implements UpStep {
@@ -106,6 +175,11 @@ public sealed interface UpStep {
         public PlannedChange planned() {
             return PlannedChange.update(
                     "node", name, manager ? "promote to manager" : "demote to worker");
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().setRole(name, id, manager);
         }
     }
 
@@ -121,12 +195,22 @@ public sealed interface UpStep {
                             + new TreeMap<>(labels)
                             + (gone.isEmpty() ? "" : ", without " + String.join(", ", gone)));
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().setLabels(name, labels);
+        }
     }
 
     record CreateService(ClusterFile.Service service) implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create("service", service.name(), describe(service.wanted()));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.services().createService(service);
         }
     }
 
@@ -136,14 +220,24 @@ public sealed interface UpStep {
         public PlannedChange planned() {
             return PlannedChange.update("service", name, "gives up " + String.join(", ", ports));
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.services().releasePorts(id, ports);
+        }
     }
 
-    /// @param changes what differs, for the plan
-    record UpdateService(String id, ClusterFile.Service service, List<String> changes)
+    /// @param differences what differs, for the plan
+    record UpdateService(String id, ClusterFile.Service service, List<String> differences)
             implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("service", service.name(), String.join(", ", changes));
+            return PlannedChange.update("service", service.name(), String.join(", ", differences));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.services().updateService(id, service);
         }
     }
 
@@ -157,12 +251,22 @@ public sealed interface UpStep {
         public PlannedChange planned() {
             return step.planned();
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.stacks().run(plan());
+        }
     }
 
     record RemoveService(String id, String name) implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove("service", name, "");
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.services().removeService(id);
         }
     }
 
@@ -173,12 +277,22 @@ public sealed interface UpStep {
             return PlannedChange.remove(
                     "node", name, manager ? "demote, drain, remove" : "drain, remove");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().remove(name, id, manager);
+        }
     }
 
     record RemoveMachines(List<String> names) implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove("machine", String.join(", ", names), "");
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.removal().remove(names);
         }
     }
 
@@ -187,6 +301,11 @@ public sealed interface UpStep {
         @Override
         public PlannedChange planned() {
             return change.planned();
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.firewalls().apply(change);
         }
     }
 
@@ -201,6 +320,11 @@ public sealed interface UpStep {
                             + String.join(", ", services)
                             + " to everybody");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.firewalls().openChosenPorts(provider);
+        }
     }
 
     /// Sets the rules between sites, when the first machine of another site joins.
@@ -212,6 +336,12 @@ public sealed interface UpStep {
                     provider,
                     "for WireGuard and joins between sites: open 51820-51821/udp, 2377/tcp to everybody, 2376/tcp, 2378/tcp to their managers");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            // a join cannot wait for this step and sets the rules that it needs itself
+            target.firewalls().followSites();
+        }
     }
 
     /// Repairs the rules between sites, after addresses or roles were changed without belt.
@@ -221,6 +351,11 @@ public sealed interface UpStep {
         @Override
         public PlannedChange planned() {
             return change.planned();
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.firewalls().applyToSites(change, managers);
         }
     }
 
@@ -248,6 +383,11 @@ public sealed interface UpStep {
                                                     ? ""
                                                     : "; belt cluster autoscale keeps them so"));
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.groups().store(rules);
+        }
     }
 
     /// Runs the controller of groups as a service.
@@ -261,6 +401,11 @@ public sealed interface UpStep {
                     GroupLabels.SERVICE,
                     "runs on a manager, with your credentials as a secret; buys and removes machines by itself");
         }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.groups().runController(rules, managers);
+        }
     }
 
     record EndController() implements UpStep {
@@ -268,13 +413,10 @@ public sealed interface UpStep {
         public PlannedChange planned() {
             return PlannedChange.remove("service", GroupLabels.SERVICE, "with its credentials");
         }
-    }
 
-    /// Forgets the whole cluster: machines, certificates, keys, inventory.
-    record ForgetCluster(String cluster) implements UpStep {
         @Override
-        public PlannedChange planned() {
-            return PlannedChange.remove("cluster", cluster, "with its keys and certificates");
+        public void execute(UpTarget target) throws InterruptedException {
+            target.groups().endController();
         }
     }
 

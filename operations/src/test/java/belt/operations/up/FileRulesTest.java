@@ -60,9 +60,12 @@ class FileRulesTest {
     /// @return the plan's lines
     private List<String> up(String provider, String ports) throws InterruptedException {
         FileRules rules = rules(provider, ports, "");
-        List<String> plan = lines(rules.ports(Map.of()));
-        rules.finish(Map.of());
-        return plan;
+        List<UpStep> steps = rules.ports(Map.of());
+        for (UpStep step : steps) {
+            rules.apply(((UpStep.SetPorts) step).change());
+        }
+        rules.recordExisting();
+        return lines(steps);
     }
 
     @Test
@@ -139,7 +142,7 @@ class FileRulesTest {
                         "warning: port 22/tcp of demo_app stays closed at aws: the nodes use it themselves");
         world.create(AWS, EAST, "a");
         var live = Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false)));
-        rules.finish(live);
+        rules.openChosenPorts(AWS, live);
         assertThat(world.ec2Rules(EAST))
                 .filteredOn(rule -> rule.endsWith("::/0"))
                 .containsExactlyInAnyOrder("tcp 30000 from ::/0", "udp 9000-9099 from ::/0");

@@ -7,24 +7,27 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
+import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.workspace.invocation.Risk;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// `belt apply`.
 final class Apply implements Command {
-    private static final int SHOWN = 10;
-
     private final CommandRunner runner;
+    private final Function<List<String>, Optional<Spec>> specs;
 
-    Apply(CommandRunner runner) {
+    Apply(CommandRunner runner, Function<List<String>, Optional<Spec>> specs) {
         this.runner = runner;
+        this.specs = specs;
     }
 
     @Override
@@ -44,36 +47,89 @@ final class Apply implements Command {
         SavedPlan plan = SavedPlan.read(file);
         var inputs = new PlanInputs(file);
         requireItsCluster(call, plan);
+        var check = new PlanCheck(plan, call.argument(0), call.out());
+        return !call.planning()
+                        && specs.apply(plan.words()).filter(Spec::executesItsPlan).isPresent()
+                ? applyInOneRun(call, check, inputs)
+                : checkThenRun(call, check, inputs);
+    }
+
+    /// The command plans once, and the steps that pass the check are the ones that it executes.
+    private int applyInOneRun(Call call, PlanCheck check, PlanInputs inputs) {
+        var first = new AtomicBoolean(true);
+        PlanReview review =
+                execution -> {
+                    if (!first.getAndSet(false)) {
+                        if (execution.changes()) {
+                            throw check.exceeded(execution.lines());
+                        }
+                        return true;
+                    }
+                    if (!execution.changes()) {
+                        nothingToDo(call);
+                        return false;
+                    }
+                    execution.inputs().forEach(PlanInputs::add);
+                    inputs.addNamedFiles(check.saved().words(), call.io());
+                    check.require(execution.lines(), inputs);
+                    requireUnchanged(check, inputs, execution);
+                    return true;
+                };
+        return inputs.collect(() -> runReviewed(call, check.saved(), review));
+    }
+
+    /// For commands whose plan only describes their work. They read their inputs a second time, so
+    /// those are checked again.
+    private int checkThenRun(Call call, PlanCheck check, PlanInputs inputs)
+            throws InterruptedException {
+        SavedPlan plan = check.saved();
         Planner.Result now =
                 new Planner(runner).plan(plan.words(), call.io(), plan.cluster(), inputs);
         if (!now.made()) {
             return now.exit();
         }
         if (now.exit() == Exit.DONE) {
-            call.out().say("nothing to do");
-            call.out().expectResults();
+            nothingToDo(call);
             return Exit.DONE;
         }
-        requireSame(plan, now.lines(), call.argument(0));
-        requireSameInputs(call, plan, inputs);
+        check.require(now.lines(), inputs);
+        PlanReview review =
+                execution -> {
+                    requireUnchanged(check, inputs, execution);
+                    return true;
+                };
         return Execution.planned(call, List::of)
                 .noting(() -> now.print(call.out()))
-                .exit(() -> {
-                    Map<String, String> env = Planner.environment(call.io(), plan.cluster());
-                    env.put(Globals.YES.variable(), "true");
-                    env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
-                    if (call.given(Globals.QUIET)) {
-                        env.put(Globals.QUIET.variable(), "true");
-                    }
-                    if (call.given(Globals.ACCEPT_RISK)) {
-                        env.put(
-                                Globals.ACCEPT_RISK.variable(),
-                                call.get(Globals.ACCEPT_RISK).stream()
-                                        .map(Risk::word)
-                                        .collect(Collectors.joining(",")));
-                    }
-                    return runner.run(plan.words(), call.io().withEnv(env));
-                });
+                .exit(() -> runReviewed(call, plan, review));
+    }
+
+    private static void requireUnchanged(PlanCheck check, PlanInputs inputs, Execution execution) {
+        if (!inputs.stillHold(execution.inputs())) {
+            throw check.changedInputs();
+        }
+    }
+
+    private static void nothingToDo(Call call) {
+        call.out().say("nothing to do");
+        call.out().expectResults();
+    }
+
+    private int runReviewed(Call call, SavedPlan plan, PlanReview review) {
+        Map<String, String> env = Planner.environment(call.io(), plan.cluster());
+        env.put(Globals.YES.variable(), "true");
+        env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
+        if (call.given(Globals.QUIET)) {
+            env.put(Globals.QUIET.variable(), "true");
+        }
+        if (call.given(Globals.ACCEPT_RISK)) {
+            env.put(
+                    Globals.ACCEPT_RISK.variable(),
+                    call.get(Globals.ACCEPT_RISK).stream()
+                            .map(Risk::word)
+                            .collect(Collectors.joining(",")));
+        }
+        return ScopedValue.where(PlanReview.CURRENT, review)
+                .call(() -> runner.run(plan.words(), call.io().withEnv(env)));
     }
 
     private static void requireItsCluster(Call call, SavedPlan plan) {
@@ -90,48 +146,5 @@ final class Apply implements Command {
                     .withDetail("to carry it out there, give --context " + plan.cluster())
                     .withRemedy("belt plan " + ShellWords.join(plan.words()));
         }
-    }
-
-    private static void requireSameInputs(Call call, SavedPlan plan, PlanInputs inputs) {
-        String file = call.argument(0);
-        if (plan.inputs().isEmpty()) {
-            if (!inputs.isEmpty()) {
-                call.out()
-                        .warn(
-                                file
-                                        + " was saved by an older belt: only its lines are compared, not the files");
-            }
-        } else if (!inputs.match(plan.inputs())) {
-            throw outdated(plan, file)
-                    .withDetail(
-                            "the lines are the same, but a file, a variable or an image that it uses has changed");
-        }
-    }
-
-    private static BeltException outdated(SavedPlan plan, String file) {
-        return new BeltException.Conflict(
-                        PlanProblem.OUTDATED,
-                        "'" + plan.command() + "' would do something else now than in " + file)
-                .withRemedy("belt plan --save " + file + " " + ShellWords.join(plan.words()));
-    }
-
-    private static void requireSame(SavedPlan plan, List<String> now, String file) {
-        // releases differ in how they align
-        if (words(now).equals(words(plan.lines()))) {
-            return;
-        }
-        var more = new ArrayList<>(now);
-        plan.lines().forEach(more::remove);
-        var fewer = new ArrayList<>(plan.lines());
-        now.forEach(fewer::remove);
-
-        var lines = new ArrayList<String>();
-        more.stream().limit(SHOWN).forEach(line -> lines.add("now:  " + line));
-        fewer.stream().limit(SHOWN).forEach(line -> lines.add("then: " + line));
-        throw outdated(plan, file).withDetail(String.join("\n", lines));
-    }
-
-    private static List<String> words(List<String> lines) {
-        return lines.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
     }
 }

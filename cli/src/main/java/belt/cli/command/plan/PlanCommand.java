@@ -61,7 +61,8 @@ final class PlanCommand implements Command {
             return result.exit();
         }
         if (kept) {
-            new SavedPlan(cluster, command, result.lines(), inputs.seal()).write(file);
+            new SavedPlan(cluster, command, result.lines(), inputs.seal(), SavedPlan.REVISION)
+                    .write(file);
             call.out().next("belt apply " + call.find(save).orElseThrow());
         }
         return call.has(Globals.EXIT_CODE) ? result.exit() : Exit.DONE;

@@ -3,13 +3,18 @@ package belt.cli.command.plan;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
+import belt.cli.command.Spec;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Commands about plans.
 ///
 /// @param runner makes a plan, and carries it out
-public record PlanCommands(CommandRunner runner) implements Catalog {
+/// @param specs finds the command that a command line names
+public record PlanCommands(CommandRunner runner, Function<List<String>, Optional<Spec>> specs)
+        implements Catalog {
     @Override
     public List<String> names() {
         return List.of("plan", "apply");
@@ -19,7 +24,7 @@ public record PlanCommands(CommandRunner runner) implements Catalog {
     public @Nullable Command find(String name) {
         return switch (name) {
             case "plan" -> new PlanCommand(runner);
-            case "apply" -> new Apply(runner);
+            case "apply" -> new Apply(runner, specs);
             default -> null;
         };
     }

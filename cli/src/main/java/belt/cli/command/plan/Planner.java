@@ -47,7 +47,10 @@ record Planner(CommandRunner runner) {
         env.put(Globals.OUTPUT.variable(), "table");
         Io planning =
                 io.withEnv(env).withOutput(new PrintStream(text, false, StandardCharsets.UTF_8));
-        int exit = inputs.collect(words, io, () -> runner.run(words, planning));
+        int exit = inputs.collect(() -> runner.run(words, planning));
+        if (exit == Exit.DONE || exit == Exit.CHANGES) {
+            inputs.addNamedFiles(words, io);
+        }
         return new Result(
                 exit, inputs.changes(), text.toString(StandardCharsets.UTF_8).lines().toList());
     }

@@ -20,7 +20,10 @@ import java.util.List;
 /// @param words those behind `belt`
 /// @param lines the plan, as printed
 /// @param inputs the seal of its {@link PlanInputs}; empty in the plan of an older belt
-record SavedPlan(String cluster, List<String> words, List<String> lines, String inputs) {
+/// @param revision of the wording of field lines and the encoding of specs; 0 in the plan of an older belt
+record SavedPlan(
+        String cluster, List<String> words, List<String> lines, String inputs, long revision) {
+    static final long REVISION = 1;
     private static final int FORMAT = 1;
 
     /// The command as typed.
@@ -35,6 +38,7 @@ record SavedPlan(String cluster, List<String> words, List<String> lines, String 
         members.put("words", words);
         members.put("plan", lines);
         members.put("inputs", inputs);
+        members.put("revision", revision);
         try {
             AtomicFile.of(file).write(Json.pretty(members).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -65,6 +69,10 @@ record SavedPlan(String cluster, List<String> words, List<String> lines, String 
                     .withRemedy("belt plan --save " + file + " COMMAND");
         }
         return new SavedPlan(
-                members.text("cluster"), words, members.texts("plan"), members.text("inputs"));
+                members.text("cluster"),
+                words,
+                members.texts("plan"),
+                members.text("inputs"),
+                members.number("revision"));
     }
 }

@@ -2,6 +2,7 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.core.BeltException;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.workspace.file.Compose;
@@ -27,9 +28,10 @@ final class ComposeOptions {
     /// Reads them, and reports the keys that a stack ignores.
     Compose read(Call call) {
         List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
+        List<String> names = names(call);
+        names.stream().map(call.io()::path).forEach(PlanInputs::addSource);
         Compose compose =
-                ComposeReader.read(
-                        names(call), given, call.io().directory(), call.io().environment());
+                ComposeReader.read(names, given, call.io().directory(), call.io().environment());
         compose.notices().forEach(call.out()::warn);
         return compose;
     }

@@ -53,6 +53,7 @@ final class StackDeploy implements Command {
                         "stack deploy",
                         "Run what compose files describe, or change it to that")
                 .arguments("STACK")
+                .executingItsPlan()
                 .options(
                         compose.files,
                         compose.variables,
@@ -117,7 +118,7 @@ final class StackDeploy implements Command {
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
                 .showing(call.out()::announce)
-                .guarded(guard::confirmUpdate)
+                .guarded(guard, RelocationGuard::confirmUpdate)
                 .run(() -> {
                     builds.run(apis);
 

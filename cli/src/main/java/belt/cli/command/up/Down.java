@@ -7,24 +7,18 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
 import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.PackageRecord;
-import belt.operations.up.ClusterChanges;
-import belt.operations.up.CurrentState;
-import belt.operations.up.UpPlanner;
-import belt.operations.up.UpRunner;
-import belt.operations.up.UpStep;
+import belt.operations.up.DownPlan;
+import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /// `belt down`.
 final class Down implements Command {
@@ -35,6 +29,7 @@ final class Down implements Command {
                         "down",
                         "Remove the cluster that a file describes, with all its machines")
                 .arguments(FileArgument.SYNTAX)
+                .executingItsPlan()
                 .example("belt down quickstart", "after a question")
                 .example("belt down -y --accept-risk data-loss belt.yaml", "in a script")
                 .note("Packages that up has installed on this host stay and are named.");
@@ -52,18 +47,8 @@ final class Down implements Command {
         ClusterContext clusterContext =
                 ClusterContext.of(call.invocation(), workspace.require(file.name()));
         List<Machine> machines = MachineOperations.refreshed(clusterContext, false);
-        List<UpStep> steps =
-                UpPlanner.planDown(
-                        file.name(),
-                        new CurrentState(
-                                UpRunner.byName(machines),
-                                Set.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                Map.of(),
-                                Map.of()));
-        return Execution.of(call, steps, step -> step.planned().aligned())
+        var plan = new DownPlan(file.name(), machines.stream().map(Machine::name).toList());
+        return Execution.of(call, plan.planned())
                 .showing(call.out()::applied)
                 .checking(() ->
                         FileProviders.of(call, file)
@@ -82,7 +67,7 @@ final class Down implements Command {
                 .locking(clusterContext, FileArgument.holder(call))
                 .run(() -> {
                     try (Progress progress = call.progress("down")) {
-                        Apis apis = Apis.of(clusterContext);
+
                         if (!clusterContext
                                 .cluster()
                                 .inventory()
@@ -93,13 +78,7 @@ final class Down implements Command {
                                     .inventory()
                                     .put(machines); // those that only the provider knew of
                         }
-                        new UpRunner(
-                                        clusterContext,
-                                        new ClusterChanges(clusterContext, apis, progress),
-                                        progress,
-                                        false,
-                                        call.again())
-                                .run(steps);
+                        plan.execute(new UpWiring(clusterContext).teardown(progress));
                     }
                     List<String> packages = PackageRecord.of(call.invocation()).packages();
                     if (!packages.isEmpty()) {

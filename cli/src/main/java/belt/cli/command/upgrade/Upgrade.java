@@ -4,7 +4,9 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanReview;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
@@ -12,12 +14,14 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.model.Availability;
+import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.node.NodeBundles;
+import belt.operations.membership.operation.OperationRecorder;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
@@ -32,6 +36,7 @@ import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// `belt upgrade`, and its two halves under their older names.
@@ -75,6 +80,10 @@ final class Upgrade implements Command {
 
     @Override
     public Spec spec() {
+        return description().executingItsPlan();
+    }
+
+    private Spec description() {
         return switch (spelling) {
             case CLUSTER ->
                     Spec.of(
@@ -144,15 +153,23 @@ final class Upgrade implements Command {
                         ? NodeBundles.withVersion(call.invocation(), call.get(version))
                         : call.invocation();
         ClusterContext clusterContext = ClusterContext.of(invocation, call.cluster());
+        return LockedRun.toPlan(call, clusterContext, call.spec().name())
+                .continuedBy(again(call))
+                .get(() -> upgrade(call, clusterContext));
+    }
+
+    private int upgrade(Call call, ClusterContext clusterContext) throws InterruptedException {
         List<Machine> all = MachineOperations.refreshed(clusterContext, false);
         List<Machine> named =
                 call.arguments().isEmpty()
                         ? List.of()
                         : NodeSelection.among(
-                                invocation, clusterContext.cluster(), call.arguments(), all);
-        List<NodeSummary> nodes;
-        nodes = Apis.of(invocation, clusterContext.cluster()).manager().client().nodes().list();
-        var scope = new Scope(call.has(engine), call.has(system), call.has(reboot));
+                                clusterContext, clusterContext.cluster(), call.arguments(), all);
+        List<NodeSummary> nodes =
+                Apis.of(clusterContext, clusterContext.cluster()).manager().client().nodes().list();
+        // a saved plan was made from the package lists that the machines already have
+        boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
+        var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
         var planner = new UpgradePlanner(clusterContext, nodes, scope, call.get(batch));
         UpgradePlan plan =
                 switch (spelling) {
@@ -161,22 +178,31 @@ final class Upgrade implements Command {
                     case NODES -> planner.nodes(named, all);
                 };
         String again = again(call);
-        return Execution.of(call, plan.planned())
+        Execution execution = Execution.of(call, plan.planned());
+        Optional.ofNullable(plan.managers().resize())
+                .map(ResizePlan::cost)
+                .ifPresent(execution::remarking);
+        return execution
                 .checking(plan.managers()::requireQuorum)
                 .showing(call.out()::applied)
-                .noting(() -> note(call, plan))
                 .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
+                .checking(() ->
+                        HostRequirements.of(clusterContext.provider())
+                                .requireNoBlocker(clusterContext, clusterContext.provider()))
+                .guarded(new RelocationGuard(call, plan.byDemotion()), RelocationGuard::confirm)
+                .guarded(new RelocationGuard(call, plan.byDrain()), RelocationGuard::confirmMove)
+                .guarded(() -> confirmQuorum(call, plan))
+                .noting(() -> noteRefusal(call, plan))
+                .checking(() -> confirm(call, clusterContext.cluster().name(), plan))
                 .run(() -> {
-                    HostRequirements.of(clusterContext.provider())
-                            .requireNoBlocker(invocation, clusterContext.provider());
-                    confirmRisks(call, plan);
-                    confirm(call, clusterContext.cluster().name(), plan);
-                    RecordedOperation.run(
-                            call,
-                            clusterContext,
-                            again,
-                            call.spec().name(),
-                            progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
+                    try (Progress shown = call.progress(call.spec().name())) {
+                        new OperationRecorder(clusterContext, again, call.interrupts()::cancelled)
+                                .run(
+                                        shown,
+                                        progress ->
+                                                new UpgradeRun(clusterContext, progress, again)
+                                                        .run(plan));
+                    }
                     if (!drained(nodes, named).isEmpty()) {
                         remindOfDrained(
                                 call,
@@ -192,21 +218,14 @@ final class Upgrade implements Command {
                 });
     }
 
-    private static void note(Call call, UpgradePlan plan) {
-        confirmRisks(call, plan);
-        ResizePlan resize = plan.managers().resize();
-        if (resize != null) {
-            call.out().remark(resize.cost());
-        }
+    private static void noteRefusal(Call call, UpgradePlan plan) {
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {
             Risks.refused(call.invocation(), loss.text() + ": " + loss.remedy());
         }
     }
 
-    private static void confirmRisks(Call call, UpgradePlan plan) {
-        new RelocationGuard(call, plan.byDemotion()).confirm();
-        new RelocationGuard(call, plan.byDrain()).confirmMove();
+    private static void confirmQuorum(Call call, UpgradePlan plan) {
         var managers = Managers.of(plan.nodes());
         List<String> vital = managers.vital(plan.inPlace().interrupted());
         if (!vital.isEmpty() && managers.count() > 1) {

@@ -38,7 +38,8 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     /// @param engine the engine
     /// @param system every package, the kernel included
     /// @param reboot reboot in any case
-    public record Scope(boolean engine, boolean system, boolean reboot) {
+    /// @param refresh whether the machines update their package lists for the plan
+    public record Scope(boolean engine, boolean system, boolean reboot, boolean refresh) {
         boolean packages() {
             return engine || system;
         }
@@ -147,13 +148,12 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     private static Map<String, Newer> newer(
             ClusterContext clusterContext, List<Machine> machines, Scope scope)
             throws InterruptedException {
-        boolean refresh = !clusterContext.planning();
+
         SshClient ssh = new ClusterSsh(clusterContext).reader(machines);
         List<Fanout.Job<Newer>> jobs =
                 machines.stream()
                         .map(machine ->
-                                new Fanout.Job<>(
-                                        machine.name(), () -> newer(ssh, machine, scope, refresh)))
+                                new Fanout.Job<>(machine.name(), () -> newer(ssh, machine, scope)))
                         .toList();
         var found = new HashMap<String, Newer>();
         for (Outcome<Newer> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
@@ -165,10 +165,10 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         return found;
     }
 
-    private static Newer newer(SshClient ssh, Machine machine, Scope scope, boolean refresh)
+    private static Newer newer(SshClient ssh, Machine machine, Scope scope)
             throws InterruptedException {
         try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
-            Newer all = PackageUpgrades.newer(session, refresh);
+            Newer all = PackageUpgrades.newer(session, scope.refresh());
             return new Newer(
                     all.engine(),
                     scope.system() ? all.packages() : 0,

@@ -38,7 +38,7 @@ public record UpgradePlanner(
                 among(
                         chosen,
                         demote ? ManagerUpgradePlan::isManager : ManagerUpgradePlan::isMarked);
-        boolean onlyBeltd = scope.equals(new NodeUpgradePlan.Scope(false, false, false));
+        boolean onlyBeltd = !scope.packages() && !scope.reboot();
         return plan(
                 managers.isEmpty()
                         ? NO_MANAGERS

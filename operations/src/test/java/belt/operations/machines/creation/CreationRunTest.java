@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CreationRunTest {
     @TempDir Path folder;
@@ -111,6 +113,44 @@ class CreationRunTest {
         assertThat(run(creation(20)).run()).allMatch(Outcome.Done.class::isInstance);
         assertThat(cloud.paid()).hasSize(20);
         assertThat(cloud.counts().get("create")).isEqualTo(2);
+    }
+
+    @Test
+    void settlingKeepsWhatWasBoughtAndBuysNothing() throws InterruptedException {
+        cloud = new FakeCloud(clock, FakeCloud.Limits.usual().withMachines(25));
+        run(creation(40)).run();
+        Integer calls = cloud.counts().get("create");
+
+        run(reread()).settle();
+
+        assertThat(cloud.counts().get("create")).isEqualTo(calls);
+        assertThat(reread().items())
+                .filteredOn(item -> item.stage() == Stage.ADDRESSED)
+                .hasSize(20);
+        assertThat(cloud.paid()).hasSize(20);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOST_REPLY", "LATE_EFFECT", "HALF"})
+    void settlingFindsTheMachinesOfAnUnansweredCall(Faults.Fault fault)
+            throws InterruptedException {
+        cloud.faults(Faults.first("create", fault));
+        Creation creation = creation(10);
+        run(creation).plan();
+        var calls =
+                new CreateCalls(
+                        creationContext(), creation, FirstBoot.asWritten(), new CreationErrors());
+        calls.send(calls.missing());
+
+        run(reread()).settle();
+
+        assertThat(cloud.counts().get("create")).isEqualTo(1);
+        assertThat(reread().unanswered()).isEmpty();
+        assertThat(reread().items())
+                .filteredOn(Item::isThere)
+                .isNotEmpty()
+                .hasSameSizeAs(cloud.paid())
+                .hasSameSizeAs(cluster.inventory().machines());
     }
 
     @Test

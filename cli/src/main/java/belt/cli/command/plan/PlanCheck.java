@@ -1,0 +1,110 @@
+package belt.cli.command.plan;
+
+import belt.cli.command.PlanInputs;
+import belt.core.BeltException;
+import belt.core.ShellWords;
+import belt.operations.workspace.invocation.Reporter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Compares what a command would do now with a saved plan.
+///
+/// @param file the saved plan's name, as the operator wrote it
+record PlanCheck(SavedPlan saved, String file, Reporter out) {
+    private static final int SHOWN = 10;
+
+    /// New values that older releases printed like this one does, but under the API's field names.
+    private static final Pattern OLD_VALUE =
+            Pattern.compile(
+                    "  \\+ (?:TaskTemplate\\.ContainerSpec\\.(?:Image|Env)|Mode\\.(?:Replicated\\.)?Replicas)(: .*)");
+
+    /// @throws BeltException.Conflict if the lines or the inputs differ
+    void require(List<String> lines, PlanInputs inputs) {
+        if (!hasSameLines(lines)) {
+            throw outdated(difference(saved.lines(), lines));
+        }
+        if (saved.inputs().isEmpty()) {
+            if (!inputs.isEmpty()) {
+                out.warn(
+                        file
+                                + " was saved by an older belt: only its lines are compared, not the files");
+            }
+        } else if (!inputs.match(saved.inputs())) {
+            requireUnmodified(inputs);
+        }
+    }
+
+    /// Another release's digest of specs cannot be computed again, so file times stand in for it.
+    private void requireUnmodified(PlanInputs inputs) {
+        if (saved.revision() == SavedPlan.REVISION || !inputs.hasSpecs()) {
+            throw changedInputs();
+        }
+        Optional<Path> modified = inputs.findModifiedAfterPlan();
+        if (modified.isPresent()) {
+            throw outdated(modified.get() + " was modified after the plan was saved");
+        }
+        out.warn(
+                file
+                        + " was saved by another version of belt: its steps and the modification times of its YAML files are compared, but not variables or secrets");
+    }
+
+    private boolean hasSameLines(List<String> now) {
+        if (saved.revision() == SavedPlan.REVISION) {
+            return now.equals(saved.lines());
+        }
+        return headings(now).equals(headings(saved.lines()))
+                && saved.lines().stream()
+                        .map(OLD_VALUE::matcher)
+                        .filter(Matcher::matches)
+                        .allMatch(value ->
+                                now.stream()
+                                        .anyMatch(line ->
+                                                line.startsWith("  + ")
+                                                        && line.endsWith(value.group(1))));
+    }
+
+    /// The lines of steps, without their field lines and alignment.
+    private static List<String> headings(List<String> lines) {
+        return lines.stream()
+                .filter(line -> !line.startsWith("  "))
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .toList();
+    }
+
+    private static String difference(List<String> then, List<String> now) {
+        var more = new ArrayList<>(now);
+        then.forEach(more::remove);
+        var fewer = new ArrayList<>(then);
+        now.forEach(fewer::remove);
+        return Stream.concat(
+                        more.stream().limit(SHOWN).map(line -> "now:  " + line),
+                        fewer.stream().limit(SHOWN).map(line -> "then: " + line))
+                .collect(Collectors.joining("\n"));
+    }
+
+    BeltException changedInputs() {
+        return outdated(
+                "the lines are the same, but a file, a variable or an image that it uses has changed");
+    }
+
+    /// For changes that the command could plan only after it had executed the saved steps.
+    BeltException exceeded(List<String> lines) {
+        return outdated(
+                "the saved steps are done; these further steps were not executed:\n"
+                        + difference(List.of(), lines));
+    }
+
+    private BeltException outdated(String detail) {
+        return new BeltException.Conflict(
+                        PlanProblem.OUTDATED,
+                        "'" + saved.command() + "' would do something else now than in " + file)
+                .withDetail(detail)
+                .withRemedy("belt plan --save " + file + " " + ShellWords.join(saved.words()));
+    }
+}

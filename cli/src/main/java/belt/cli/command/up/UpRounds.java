@@ -1,0 +1,276 @@
+package belt.cli.command.up;
+
+import belt.cli.command.Call;
+import belt.cli.command.Execution;
+import belt.cli.command.RelocationGuard;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.machines.machine.Cost;
+import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.node.NodeBundles;
+import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.up.Comparison;
+import belt.operations.up.ComposePart;
+import belt.operations.up.CpuCheck;
+import belt.operations.up.CurrentState;
+import belt.operations.up.FileSites;
+import belt.operations.up.ReplacedNodes;
+import belt.operations.up.UnmanagedObjects;
+import belt.operations.up.UpStep;
+import belt.operations.up.UpWiring;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.Workspace;
+import belt.provider.ProviderType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Plans, confirms and executes `belt up`. If no manager responds, the first plan only restores the
+/// machines, and a second round follows. Used once, by the command's thread.
+final class UpRounds {
+    private static final String REST =
+            "no manager answers: what else differs from the file is shown and applied once these machines are back";
+
+    /// @param joined the names of new nodes
+    record Applied(ClusterFile file, boolean changed, List<String> joined) {}
+
+    private final Call call;
+    private final ClusterContext context;
+    private final ClusterFile file;
+    private final ComposePart compose;
+    private final List<ProviderType> needs;
+    private final List<Comparison> executed = new ArrayList<>();
+
+    /// Whether the cluster's folder is new and no step has begun.
+    private boolean fresh;
+
+    UpRounds(
+            Call call,
+            ClusterContext context,
+            ClusterFile file,
+            ComposePart compose,
+            List<ProviderType> needs,
+            boolean fresh) {
+        this.call = call;
+        this.context = context;
+        this.file = file;
+        this.compose = compose;
+        this.needs = needs;
+        this.fresh = fresh;
+    }
+
+    /// @return empty if the plan was only printed or checked
+    Optional<Applied> run() throws InterruptedException {
+        try {
+            while (true) {
+                Comparison plan = compare();
+                execution(plan).run(() -> execute(plan));
+                if (executed.isEmpty()) {
+                    return Optional.empty();
+                }
+                if (plan.whole() || plan.steps().isEmpty()) {
+                    return Optional.of(applied());
+                }
+            }
+        } finally {
+            if (fresh && call.access().writes()) {
+                context.cluster().remove();
+                call.workspace().removeIfEmpty();
+            }
+        }
+    }
+
+    private Comparison compare() throws InterruptedException {
+        if (fresh && call.planning()) {
+            CpuCheck.check(file, CurrentState.NOTHING, context);
+            FileSites.check(file, CurrentState.NOTHING, List.of(), context);
+            return Comparison.ofNew(file, compose, context);
+        }
+        return Comparison.of(file, compose, context, Apis.of(context), call.access().writes());
+    }
+
+    private void execute(Comparison plan) throws InterruptedException {
+        fresh = false;
+        var recorder = new OperationRecorder(context, call.again(), call.interrupts()::cancelled);
+        new UpWiring(context).runner(file, compose, recorder, () -> call.progress("up")).run(plan);
+        executed.add(plan);
+    }
+
+    private Applied applied() {
+        return new Applied(
+                file,
+                !executed.stream().allMatch(Comparison::isEmpty),
+                executed.stream()
+                        .flatMap(plan -> plan.steps().stream())
+                        .flatMap(step ->
+                                step instanceof UpStep.Join join
+                                        ? join.names().stream()
+                                        : Stream.empty())
+                        .toList());
+    }
+
+    private Execution execution(Comparison plan) throws InterruptedException {
+        ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
+        List<HostRequirements> missing =
+                plan.isEmpty() ? List.of() : missing(needs, compose, plan.steps());
+        List<PlannedChange> waiting =
+                plan.isEmpty() && executed.isEmpty() ? plan.waiting() : List.of();
+        List<PlannedChange> changes =
+                Stream.of(
+                                packages(missing),
+                                plan.planned(),
+                                waiting,
+                                UnmanagedObjects.planned(file, plan.currentState()))
+                        .flatMap(List::stream)
+                        .toList();
+        Execution execution =
+                Execution.of(call, changes)
+                        .binding(
+                                plan.whole()
+                                        ? plan.stacks().stream().map(StackPlan::specs).toList()
+                                        : compose.specs())
+                        .binding(
+                                file.services().stream()
+                                        .map(each -> each.wanted().json())
+                                        .toList());
+        if (plan.isEmpty()) {
+            if (call.planning() && waiting.isEmpty()) {
+                call.out().remark("nothing to do");
+            }
+            return execution.showing(call.out()::announce);
+        }
+        // --plan needs no credentials, so it asks for no prices
+        Cost cost = call.planning() ? Cost.NONE : cost(plan);
+        return execution
+                .checking(() ->
+                        call.out()
+                                .say(
+                                        "Plan for cluster "
+                                                + file.name()
+                                                + (fresh ? " (new)" : "")
+                                                + ", "
+                                                + (cost.isNothing() ? noCost(file) : cost.line())))
+                .showing(call.out()::announce)
+                .guarded(() -> {
+                    if (!plan.whole()) {
+                        call.out().say(REST);
+                    }
+                })
+                .checking(() -> {
+                    if (plan.steps().stream().anyMatch(UpStep.Provision.class::isInstance)) {
+                        NodeBundles.requireAny(call.io().environment());
+                    }
+                })
+                .guarded(
+                        new RelocationGuard(call, plan.risks().relocation()),
+                        RelocationGuard::confirm)
+                .guarded(() ->
+                        plan.risks()
+                                .quorumLoss()
+                                .ifPresent(loss ->
+                                        Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM)))
+                .checking(() ->
+                        confirm(
+                                call,
+                                file.name(),
+                                plan.steps(),
+                                cost,
+                                executed.isEmpty() || !plan.currentState().nodes().isEmpty()))
+                .checking(() -> {
+                    for (HostRequirements each : missing) {
+                        each.installWithConsent(call.invocation());
+                    }
+                });
+    }
+
+    private Cost cost(Comparison plan) throws InterruptedException {
+        try (Progress progress = call.progress("plan")) {
+            return new UpWiring(context).costEstimate(progress).of(plan.steps());
+        }
+    }
+
+    /// Machines that cost money, and the removal of a machine with its disk, are named risks here as for `belt create`
+    /// and `belt rm`.
+    ///
+    /// @param ask false for a second round that only completes a new cluster
+    private static void confirm(
+            Call call, String cluster, List<UpStep> steps, Cost cost, boolean ask) {
+        if (!cost.isNothing()) {
+            call.prompt()
+                    .confirm("Make machines for " + cluster + "? (" + cost.line() + ")", Risk.COST);
+        }
+        for (UpStep step : steps) {
+            if (step instanceof UpStep.SetGroups(var rules, var same) && rules.service() && !same) {
+                call.prompt()
+                        .confirm(
+                                "Let "
+                                        + cluster
+                                        + " buy machines by itself? (budget: "
+                                        + rules.budget()
+                                        + ")",
+                                Risk.COST);
+            }
+        }
+        List<String> lost =
+                steps.stream()
+                        .filter(UpStep.RemoveMachines.class::isInstance)
+                        .flatMap(step -> ((UpStep.RemoveMachines) step).names().stream())
+                        .toList();
+        if (ask && lost.isEmpty() && cost.isNothing()) {
+            call.prompt().confirmMidway("Apply to " + cluster + "?");
+        } else if (!lost.isEmpty()) {
+            call.prompt()
+                    .confirm(
+                            "Apply to "
+                                    + cluster
+                                    + ", and remove "
+                                    + String.join(", ", lost)
+                                    + " with everything on them?",
+                            Risk.DATA_LOSS);
+        }
+    }
+
+    /// The requirements of the steps on this host. The image `hello` needs its package only where it is not loaded yet.
+    private static List<HostRequirements> missing(
+            List<ProviderType> needs, ComposePart compose, List<UpStep> steps) {
+        boolean loads =
+                steps.stream()
+                                .anyMatch(step ->
+                                        step instanceof UpStep.Provision
+                                                || step instanceof UpStep.LoadImage)
+                        && compose.runsHello();
+        boolean makes = steps.stream().anyMatch(UpStep.MakeMachines.class::isInstance);
+        return needs.stream()
+                .map(type ->
+                        HostRequirements.of(type)
+                                .with(
+                                        makes && type.name().equals("local")
+                                                ? compose.nodePackages()
+                                                : List.of()))
+                .map(each -> loads ? each.all() : each)
+                .toList();
+    }
+
+    private static List<PlannedChange> packages(List<HostRequirements> missing) {
+        List<String> names =
+                missing.stream().flatMap(each -> each.packages().stream()).distinct().toList();
+        return names.isEmpty()
+                ? List.of()
+                : List.of(
+                        PlannedChange.create(
+                                "packages", "on this host: " + String.join(", ", names), ""));
+    }
+
+    private static String noCost(ClusterFile file) {
+        boolean local =
+                file.machines().stream()
+                        .allMatch(group -> group.provider().equals(Workspace.DEFAULT_DRIVER));
+        return local ? "no cost (your own machine)" : "no new machine to pay for";
+    }
+}

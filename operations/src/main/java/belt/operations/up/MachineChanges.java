@@ -1,0 +1,84 @@
+package belt.operations.up;
+
+import belt.core.BeltException;
+import belt.core.NameRanges;
+import belt.operations.Progress;
+import belt.operations.machines.creation.Creation;
+import belt.operations.machines.machine.CreationOperations;
+import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.membership.power.RollingNodeUpdate;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.state.Inventory;
+import belt.operations.workspace.state.StateProblem;
+import java.util.List;
+
+/// Creates, starts and updates the machines of a cluster file.
+public record MachineChanges(
+        Inventory inventory,
+        MachineOperations creator,
+        CreationOperations creations,
+        MachineOperations power,
+        NodeProvisioning provisioning,
+        RollingNodeUpdate updates,
+        Progress progress) {
+    static MachineOperations.MachineRequest request(
+            ClusterFile.Machines group, List<String> names) {
+        // the addresses of own servers are listed by their position in the whole group
+        return new MachineOperations.MachineRequest(
+                Nodes.isExternal(group.provider()) ? group.names() : names,
+                group.size(),
+                group.region(),
+                group.image(),
+                group.machineLabels(),
+                group.options());
+    }
+
+    void create(ClusterFile.Machines group, List<String> names) throws InterruptedException {
+        OutcomeSummary.require(
+                creator.create(group.provider(), request(group, names)), "were not made");
+    }
+
+    /// @throws BeltException.Conflict if the order turns out to have bought some of the machines
+    void cancel(String operation, List<String> names) throws InterruptedException {
+        for (Creation creation : creations.open()) {
+            List<String> bought =
+                    creation.operation().equals(operation)
+                            ? creations.cancel(creation, names)
+                            : List.of();
+            if (!bought.isEmpty()) {
+                throw new BeltException.Conflict(
+                                StateProblem.OUTDATED,
+                                "the unfinished order "
+                                        + operation
+                                        + " had already bought "
+                                        + NameRanges.of(bought)
+                                        + " as "
+                                        + creation.request().spec().size())
+                        .withDetail(
+                                "the provider did not list them when the plan was made; run the command again for a new plan");
+            }
+        }
+    }
+
+    /// Applies corrected options to own servers that are not nodes yet.
+    void amend(ClusterFile.Machines group, List<String> names) throws InterruptedException {
+        if (Nodes.isExternal(group.provider())) {
+            creator.amend(group.provider(), request(group, names), names);
+        }
+    }
+
+    void start(List<String> names) throws InterruptedException {
+        OutcomeSummary.require(power.start(inventory.require(names)), "were not started");
+        progress.expect(names.size());
+        OutcomeSummary.require(
+                provisioning.provision(inventory.require(names)), "did not come back");
+    }
+
+    void update(List<String> names) throws InterruptedException {
+        progress.expect(names.size());
+        OutcomeSummary.require(updates.run(inventory.require(names)), "were not updated");
+    }
+}

@@ -1,0 +1,66 @@
+package belt.operations.up;
+
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.membership.join.Joiner;
+import belt.operations.membership.join.NodeChanges;
+import belt.operations.membership.power.Evacuation;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import java.util.List;
+import java.util.Map;
+
+/// Changes a cluster's members, their roles and their labels.
+public record MemberChanges(
+        ClusterContext clusterContext,
+        ClusterState cluster,
+        Apis apis,
+        NodeChanges nodes,
+        Evacuation evacuation,
+        Progress progress) {
+    /// Creates a cluster on a machine; harmless if it leads one already.
+    void init(String name, PoolRequest pool) throws InterruptedException {
+        Machine first = cluster.inventory().require(name);
+        Joiner.init(clusterContext, first, pool, _ -> PoolCheck.REMEDY);
+        markRole(name, true);
+        cluster.activate(name);
+        progress.note("cluster " + cluster.name() + " begins on " + name);
+    }
+
+    void join(List<String> names, boolean asManagers) throws InterruptedException {
+        List<Machine> machines = cluster.inventory().require(names);
+        machines.forEach(machine -> progress.state(machine.name(), "joining"));
+        Machine manager = apis.manager().machine();
+        OutcomeSummary.require(
+                Joiner.join(clusterContext, manager, machines, asManagers, progress),
+                "did not join");
+        if (asManagers) {
+            for (Machine machine : machines) {
+                markRole(machine.name(), true);
+            }
+        }
+    }
+
+    void setRole(String name, String id, boolean asManager) throws InterruptedException {
+        nodes.setRole(id, asManager);
+        markRole(name, asManager);
+    }
+
+    /// Records that the file set the role.
+    private void markRole(String name, boolean asManager) throws InterruptedException {
+        nodes.changeLabels(name, live -> AppliedNode.of(live).withRole(asManager).writtenTo(live));
+    }
+
+    void setLabels(String name, Map<String, String> labels) throws InterruptedException {
+        nodes.changeLabels(name, live -> AppliedNode.merge(live, labels));
+    }
+
+    void remove(String name, String id, boolean manager) throws InterruptedException {
+        progress.state(name, "leaving the cluster");
+        evacuation.remove(id, manager);
+    }
+}

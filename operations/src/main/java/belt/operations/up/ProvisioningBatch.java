@@ -1,0 +1,58 @@
+package belt.operations.up;
+
+import belt.core.BeltException;
+import belt.operations.Progress;
+import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.workspace.state.Inventory;
+import belt.provider.Machine;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.system.SystemRelease;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Collects the machines of several steps and provisions them in parallel. Not thread-safe.
+public final class ProvisioningBatch {
+    private final Inventory inventory;
+    private final NodeProvisioning provisioning;
+    private final Progress progress;
+    private final String again;
+    private final Set<String> pending = new LinkedHashSet<>();
+    private final Map<String, SystemRelease> systems = new HashMap<>();
+
+    /// @param again the command that applies the file once it is corrected
+    ProvisioningBatch(
+            Inventory inventory, NodeProvisioning provisioning, Progress progress, String again) {
+        this.inventory = inventory;
+        this.provisioning = provisioning;
+        this.progress = progress;
+        this.again = again;
+    }
+
+    /// @param system what the file says about their operating system
+    void add(List<String> names, Optional<SystemRelease> system) {
+        pending.addAll(names);
+        system.ifPresent(release -> names.forEach(name -> systems.put(name, release)));
+    }
+
+    void flush() throws InterruptedException {
+        if (pending.isEmpty()) {
+            return;
+        }
+        List<Machine> machines = inventory.require(List.copyOf(pending));
+        pending.clear();
+        progress.expect(machines.size());
+        try {
+            OutcomeSummary.require(
+                    provisioning.withSystems(systems).provision(machines), "did not become nodes");
+        } catch (BeltException.InvalidInput e) {
+            throw e.code() == ProvisionProblem.CLUSTER_ADDRESS
+                    ? ServerCheck.inFile(e, "", again)
+                    : e;
+        }
+    }
+}
