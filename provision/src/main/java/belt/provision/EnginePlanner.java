@@ -107,6 +107,9 @@ final class EnginePlanner {
                     new Step.InstallPackages(
                             facts.system().packageManager(), List.of(CLIENT), false));
         }
+        findMissingBuildx()
+                .ifPresent(name ->
+                        steps.add(new Step.InstallBuildx(facts.system().packageManager(), name)));
         if (!systemd
                 && !facts.engine().running()
                 && facts.system().controlGroups() == HostFacts.ControlGroups.NONE) {
@@ -114,6 +117,17 @@ final class EnginePlanner {
                     new Step.Exec(
                             "mount the control groups", MOUNT_GROUPS, Duration.ofSeconds(20)));
         }
+    }
+
+    /// The package must have the same source as the engine, which it could otherwise replace. Engines before 23 do not use it.
+    private Optional<String> findMissingBuildx() {
+        if (!has(HostFacts.EngineTrait.NO_BUILDX)
+                || facts.engine().version().matches("(1\\d?|20)\\..*")) {
+            return Optional.empty();
+        }
+        return has(HostFacts.EngineTrait.DOCKER_CE)
+                ? Optional.of(Distribution.DOCKER_CE_BUILDX)
+                : system.flatMap(SystemRelease::buildx);
     }
 
     private boolean has(HostFacts.EngineTrait trait) {
@@ -169,6 +183,7 @@ final class EnginePlanner {
                     .ifPresent(text -> files.write(NodePaths.DOCKER_SOURCE, text, 0644));
         }
         steps.add(new Step.InstallPackages(manager, release.engine(), true));
+        release.buildx().ifPresent(name -> steps.add(new Step.InstallBuildx(manager, name)));
     }
 
     private BeltException unknownSystem() {

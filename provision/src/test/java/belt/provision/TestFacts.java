@@ -94,6 +94,20 @@ final class TestFacts {
         return this;
     }
 
+    TestFacts engineVersion(String version) {
+        engine =
+                new HostFacts.Engine(
+                        engine.daemonPath(),
+                        version,
+                        engine.running(),
+                        engine.supervised(),
+                        engine.unitEnabled(),
+                        engine.images(),
+                        engine.flags(),
+                        engine.traits());
+        return this;
+    }
+
     TestFacts image(String name, String identity) {
         engine =
                 new HostFacts.Engine(

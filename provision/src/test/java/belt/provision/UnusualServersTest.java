@@ -121,6 +121,18 @@ class UnusualServersTest {
     }
 
     @Test
+    void addsBuildxFromTheSourceOfTheEngine() {
+        facts.os("ubuntu", "24.04", "apt-get").engine(true, false, true).engineVersion("28.2.2");
+        assertThat(steps()).noneMatch(step -> step.contains("buildx"));
+        facts.unusualEngine(Set.of(), EngineTrait.NO_BUILDX);
+        assertThat(steps()).contains("install docker-buildx");
+        facts.unusualEngine(Set.of(), EngineTrait.NO_BUILDX, EngineTrait.DOCKER_CE);
+        assertThat(steps()).contains("install docker-buildx-plugin");
+        facts.engineVersion("20.10.24");
+        assertThat(steps()).noneMatch(step -> step.contains("buildx"));
+    }
+
+    @Test
     void installsTheModulesOfTheRunningKernelOnRhel10() {
         String kernel = "6.12.0-55.el10_0.x86_64";
         facts.os("rocky", "10.0", "dnf").modules(kernel);

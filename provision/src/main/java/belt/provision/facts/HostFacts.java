@@ -190,6 +190,10 @@ public record HostFacts(
         SNAP,
         /// The program `docker` is missing.
         NO_CLIENT,
+        /// It was installed from a package, and the plugin buildx is missing.
+        NO_BUILDX,
+        /// Its package is Docker's own. Reported only together with {@link #NO_BUILDX}.
+        DOCKER_CE,
         /// It reads another file than `/etc/docker/daemon.json`.
         OTHER_CONFIG
     }

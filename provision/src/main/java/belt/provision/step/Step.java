@@ -51,6 +51,16 @@ public sealed interface Step {
         }
     }
 
+    /// Docker's buildx. If it cannot be installed, the node builds with the classic builder only.
+    ///
+    /// @param manager its program, see {@link belt.provision.system.PackageManager}
+    record InstallBuildx(String manager, String packageName) implements Step {
+        @Override
+        public String summary() {
+            return "install " + packageName;
+        }
+    }
+
     /// Removes packages. Their configuration files stay.
     record RemovePackages(String manager, List<String> packages) implements Step {
         public RemovePackages {

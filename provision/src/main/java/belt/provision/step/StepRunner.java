@@ -126,6 +126,9 @@ public final class StepRunner {
                     script(session, s, StepScripts.hostname(s), DEFAULT_TIMEOUT, reporter);
             case Step.InstallPackages s ->
                     script(session, s, StepScripts.install(s), PACKAGES, reporter);
+            case Step.InstallBuildx s -> {
+                return buildx(session, s, reporter);
+            }
             case Step.InstallNetworkTools s -> {
                 return installNetworkTools(session, s, reporter);
             }
@@ -169,6 +172,22 @@ public final class StepRunner {
                             + " takes no part in the cluster's networks until it has the packages "
                             + String.join(", ", step.packages())
                             + ", which it cannot install");
+        }
+    }
+
+    private static List<String> buildx(
+            SshSession session, Step.InstallBuildx step, Reporter reporter)
+            throws InterruptedException {
+        var install = new Step.InstallPackages(step.manager(), List.of(step.packageName()), false);
+        try {
+            script(session, step, StepScripts.install(install), PACKAGES, reporter);
+            return List.of();
+        } catch (BeltException.OperationFailed _) {
+            return List.of(
+                    session.target().node()
+                            + " cannot build with BuildKit, because the package "
+                            + step.packageName()
+                            + " could not be installed");
         }
     }
 

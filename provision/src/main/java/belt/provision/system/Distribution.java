@@ -17,6 +17,9 @@ public enum Distribution {
     ALPINE("alpine"),
     ARCH("arch");
 
+    /// The package with buildx in Docker's own repository.
+    public static final String DOCKER_CE_BUILDX = "docker-buildx-plugin";
+
     private final String ids;
 
     /// @param ids its values of `ID`, separated by blanks
@@ -76,6 +79,16 @@ public enum Distribution {
             case RHEL -> List.of("docker-ce", "docker-ce-cli", "containerd.io");
             case FEDORA -> List.of("moby-engine", "docker-cli");
             case AMAZON, SUSE, ALPINE, ARCH -> List.of("docker");
+        };
+    }
+
+    /// The package with buildx for that engine; empty if there is none, or if the engine's package includes it.
+    Optional<String> buildx(int major) {
+        return switch (this) {
+            case DEBIAN -> Optional.of("docker-buildx").filter(_ -> major == 0 || major >= 13);
+            case UBUNTU, FEDORA, SUSE, ARCH -> Optional.of("docker-buildx");
+            case RHEL -> Optional.of(DOCKER_CE_BUILDX);
+            case AMAZON, ALPINE -> Optional.empty();
         };
     }
 }

@@ -50,6 +50,11 @@ public record SystemRelease(Distribution distribution, String id, int major) {
         return distribution.engine(major);
     }
 
+    /// The package with buildx, if it needs one and has one.
+    public Optional<String> buildx() {
+        return distribution.buildx(major);
+    }
+
     /// The folder of this system in Docker's package source; empty if the system's own packages have an engine.
     public Optional<String> dockerFolder() {
         return distribution == Distribution.RHEL

@@ -56,6 +56,15 @@ data=$(value '--data-root|--graph|-g')
 [ -e "${data:-/var/lib/docker}/swarm/docker-state.json" ] && say engine-trait IN_SWARM
 [ -e /snap/docker/current ] && say engine-trait SNAP
 command -v docker >/dev/null || say engine-trait NO_CLIENT
+buildx=no
+for f in /usr/lib*/docker/cli-plugins/docker-buildx /usr/local/lib*/docker/cli-plugins/docker-buildx; do
+    [ -x "$f" ] && buildx=yes
+done
+if [ -n "$e" ] && [ $buildx = no ]; then
+    package=$({ grep -l 'bin/dockerd$' /var/lib/dpkg/info/docker*.list || { rpm -qf "$e" >&2 && rpm -qf "$e"; } || pacman -Qqo "$e"; } 2>/dev/null)
+    [ -z "$package" ] || say engine-trait NO_BUILDX
+    case $package in *docker-ce*) say engine-trait DOCKER_CE ;; esac
+fi
 s=/etc/belt/supervise
 if [ "$run" = yes ]; then
     engine=/run/belt/engine.sock # while beltd answers at the other path

@@ -20,6 +20,7 @@ final class BasePackages {
     private static final List<String> WELCOME =
             List.of(
                     "docker-cli", // from Debian 13 on no longer a part of docker.io
+                    "docker-buildx",
                     "ca-certificates",
                     "busybox-static",
                     "sudo",

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Unpacks Docker Engine and containerd from a newer Debian suite into FOLDER/root, and lists their versions in
+# Unpacks Docker Engine, buildx and containerd from a newer Debian suite into FOLDER/root, and lists their versions in
 # FOLDER/versions. It uses the mirror and the settings of this host's apt, which verifies the archive's signature.
 # Nothing is installed on the host. A folder that exists is complete. current-engine.sh FOLDER SUITE
 set -eu
@@ -10,13 +10,13 @@ mkdir -p "${folder%/*}"
 chmod 700 "${folder%/*}"
 exec 9>"$folder.lock"
 flock 9
-[ ! -e "$folder/versions" ] || exit 0
+! grep -qs ^docker-buildx "$folder/versions" || exit 0
 
 new=$folder.new
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$new"' EXIT
-rm -rf "$folder" "$new"
-mkdir -p "$new/root/usr/bin" "$new/root/usr/sbin" "$new/root/etc/docker" "$new/root/etc/containerd"
+rm -rf "$new"
+mkdir -p "$new/root/usr/bin" "$new/root/usr/sbin" "$new/root/usr/libexec/docker/cli-plugins" "$new/root/etc/docker" "$new/root/etc/containerd"
 mkdir -p "$work/lists/partial" "$work/cache" "$work/empty" "$work/packages"
 # apt downloads as an unprivileged user
 chmod 755 "$work"
@@ -41,15 +41,15 @@ private_apt() {
 cd "$work/packages"
 private_apt -o APT::Update::Error-Mode=any update
 # runc stays the host's: the newer one needs a newer C library
-private_apt download docker.io docker-cli containerd
+private_apt download docker.io docker-cli docker-buildx containerd
 for package in *.deb; do
     dpkg-deb --extract "$package" "$work/files"
     dpkg-deb --show "$package" >>"$new/versions"
 done
-for program in sbin/dockerd sbin/docker-proxy bin/docker bin/containerd bin/containerd-shim-runc-v2; do
-    cp "$(find "$work/files" -type f -perm -100 -path '*/usr/*' -name "${program#*/}" | head -n 1)" "$new/root/usr/$program"
+for program in sbin/dockerd sbin/docker-proxy bin/docker bin/containerd bin/containerd-shim-runc-v2 libexec/docker/cli-plugins/docker-buildx; do
+    cp "$(find "$work/files" -type f -perm -100 -path '*/usr/*' -name "${program##*/}" | head -n 1)" "$new/root/usr/$program"
     if ldd "$new/root/usr/$program" 2>&1 | grep 'not found' >&2; then
-        echo "${program#*/} from Debian $suite needs newer libraries than this host has" >&2
+        echo "${program##*/} from Debian $suite needs newer libraries than this host has" >&2
         exit 1
     fi
 done
@@ -57,4 +57,5 @@ echo '{"features": {"containerd-snapshotter": true}}' >"$new/root/etc/docker/dae
 # containerd's default directory is on the machine's overlay, which cannot hold the overlays of containers
 printf '%s\n' 'version = 2' 'root = "/var/lib/docker/containerd-root"' >"$new/root/etc/containerd/config.toml"
 find "$new" -exec sync {} +
+rm -rf "$folder"
 mv "$new" "$folder"
