@@ -9,13 +9,19 @@ import belt.client.image.ClusterImageSummary;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.image.BuildStream;
+import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Images in registries, in the cluster and in a node's engine.
 public final class ImageClient {
@@ -60,13 +66,57 @@ public final class ImageClient {
                 .toList();
     }
 
-    /// Builds an image on this node, which keeps it.
+    /// What this node builds with; empty if its beltd supports only {@link #buildArchive}.
+    public Optional<BuilderInfo> findBuilder() {
+        return api.find("/belt/v1/images/builder")
+                .map(info -> new BuilderInfo(info.text("Engine"), info.text("Buildx")));
+    }
+
+    /// Builds an image on this node, uploading only the files that it lacks. As {@link #buildArchive} otherwise.
+    ///
+    /// @param digests those of all files of the contexts
+    /// @param request gives the {@link BuildStream} with the files of some digests attached
+    public String build(
+            Set<String> digests, Function<Set<String>, Upload> request, Consumer<String> output) {
+        JsonObject end =
+                lastLine(
+                        "builder/build",
+                        request.apply(missingFiles(List.copyOf(digests))),
+                        "",
+                        output);
+        return end.text("Code").equals(BuildStream.CACHE_MISS)
+                ? imageWork("builder/build", request.apply(digests), "", output)
+                : digest(end);
+    }
+
+    private Set<String> missingFiles(List<String> digests) {
+        var missing = new HashSet<String>();
+        for (int start = 0; start < digests.size(); start += BuildStream.MAX_DIGESTS) {
+            String batch =
+                    String.join(
+                            "\n",
+                            digests.subList(
+                                    start,
+                                    Math.min(digests.size(), start + BuildStream.MAX_DIGESTS)));
+            byte[] answer =
+                    api.send(
+                                    "POST",
+                                    "/belt/v1/images/builder/missing",
+                                    batch.getBytes(StandardCharsets.UTF_8))
+                            .body();
+            new String(answer, StandardCharsets.UTF_8).lines().forEach(missing::add);
+        }
+        return missing;
+    }
+
+    /// Builds a tar archive with the classic builder on this node, which keeps the image.
     ///
     /// @param options the parameters of the engine's `POST /build`
     /// @param output gets what the build prints, in pieces, and an empty text each second
     /// @return its digest
     /// @throws BeltException.OperationFailed with the engine's message if the build fails
-    public String build(Map<String, String> options, Upload context, Consumer<String> output) {
+    public String buildArchive(
+            Map<String, String> options, Upload context, Consumer<String> output) {
         return imageWork("build" + query(options), context, "", output);
     }
 
@@ -97,6 +147,11 @@ public final class ImageClient {
     }
 
     private String imageWork(String request, Upload body, String headers, Consumer<String> output) {
+        return digest(lastLine(request, body, headers, output));
+    }
+
+    private JsonObject lastLine(
+            String request, Upload body, String headers, Consumer<String> output) {
         var last = new AtomicReference<>(JsonObject.empty());
         api.upload(
                 "/belt/v1/images/" + request,
@@ -107,7 +162,10 @@ public final class ImageClient {
                     last.set(step);
                     output.accept(step.text("Output"));
                 });
-        JsonObject end = Objects.requireNonNull(last.get());
+        return Objects.requireNonNull(last.get());
+    }
+
+    private String digest(JsonObject end) {
         if (!ClusterImage.isDigest(end.text("Digest"))) {
             throw new BeltException.OperationFailed(
                     ClientProblem.FAILED,

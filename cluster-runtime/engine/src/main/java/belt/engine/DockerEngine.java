@@ -55,6 +55,15 @@ public final class DockerEngine implements AutoCloseable {
         return api.within(brief, () -> EngineReplies.facts(api.get("/info"), api.get("/version")));
     }
 
+    public Path socket() {
+        return api.socket();
+    }
+
+    /// The engine's version, such as `28.5.2`.
+    public String version() throws InterruptedException {
+        return api.within(brief, () -> api.get("/version").path("Version").asText());
+    }
+
     /// Its networks.
     public EngineNetworks networks() {
         return new EngineNetworks(api);

@@ -39,6 +39,10 @@ final class EngineApi implements AutoCloseable {
                         .build();
     }
 
+    Path socket() {
+        return socket;
+    }
+
     /// @return the status of the answer
     int ping() throws InterruptedException {
         try (Response response = open("GET", "/_ping", null, Map.of())) {
@@ -103,12 +107,14 @@ final class EngineApi implements AutoCloseable {
     }
 
     /// Sends a tar archive while it is read, and opens the streamed response.
-    Stream upload(String path, InputStream archive) throws InterruptedException {
+    Stream upload(String path, InputStream archive, Map<String, String> headers)
+            throws InterruptedException {
         var request =
                 Request.builder()
                         .method("POST")
                         .path(path)
                         .putHeader("Content-Type", "application/x-tar")
+                        .putAllHeaders(headers)
                         .body(archive);
         return new Stream(execute("POST", path, request));
     }

@@ -46,17 +46,25 @@ public final class EngineImages {
     /// Builds with the engine's classic builder. Interrupting the caller ends the build.
     ///
     /// @param options the parameters of `POST /build`
+    /// @param logins as in `X-Registry-Config`; null if none
     /// @param output gets what the build prints, in pieces
     /// @return the image's id
     /// @throws BeltException.OperationFailed with the engine's message if the build fails
-    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+    public String build(
+            Map<String, String> options,
+            @Nullable Secret logins,
+            InputStream context,
+            Consumer<String> output)
             throws InterruptedException {
         var path = new StringBuilder("/build?version=1&forcerm=1");
         options.forEach((name, value) ->
                 path.append('&').append(name).append('=').append(EngineApi.encode(value)));
         var ids = new ArrayList<String>(); // one for each stage
         follow(
-                api.upload(path.toString(), context),
+                api.upload(
+                        path.toString(),
+                        context,
+                        logins == null ? Map.of() : Map.of("X-Registry-Config", logins.reveal())),
                 step -> {
                     if (step.has("stream")) {
                         output.accept(step.path("stream").asText());
@@ -72,10 +80,18 @@ public final class EngineImages {
         return ids.getLast();
     }
 
+    /// Removes the entries of BuildKit's cache that have not been used for some time.
+    public void pruneBuildCache(Duration unused) throws InterruptedException {
+        api.post(
+                "/build/prune?all=1&filters="
+                        + EngineApi.encode("{\"until\":[\"" + unused.toSeconds() + "s\"]}"),
+                null);
+    }
+
     /// Loads an archive as `docker save` writes it.
     public void load(InputStream archive) throws InterruptedException {
         follow(
-                api.upload("/images/load?quiet=1", archive),
+                api.upload("/images/load?quiet=1", archive, Map.of()),
                 step -> {
                     // The containerd store reports this as progress, and keeps the unusable image.
                     String text = step.path("stream").asText();

@@ -17,7 +17,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -36,6 +38,7 @@ final class Blobs {
     private static final String PARTIAL = "partial-";
 
     private final Path folder;
+    private final Map<String, String> compressedDigests = new ConcurrentHashMap<>();
 
     Blobs(Path folder) {
         this.folder = folder;
@@ -60,7 +63,12 @@ final class Blobs {
 
     /// @throws BeltException.OperationFailed if so much more does not fit
     void requireRoom(long bytes) throws IOException {
-        long free = Files.getFileStore(folder).getUsableSpace();
+        requireRoom(folder, bytes);
+    }
+
+    /// The same for the disk of any existing directory.
+    static void requireRoom(Path folder, long bytes) {
+        long free = folder.toFile().getUsableSpace();
         if (free - RESERVE_BYTES < bytes) {
             throw new BeltException.OperationFailed(
                     NodeImageProblem.DISK_FULL,
@@ -82,14 +90,14 @@ final class Blobs {
         try {
             var hashed = new DigestInputStream(unpacked(content), Sha256.algorithm());
             try (OutputStream out = Files.newOutputStream(plain)) {
-                copy(hashed, out);
+                copy(hashed, out, folder);
             }
             String digest = digestOf(hashed);
             if (!has(digest)) { // most layers of a new build are known, and compressing is the
                 // slowest part
                 try (InputStream in = Files.newInputStream(plain);
                         var out = new FastGzip(Files.newOutputStream(packed))) {
-                    copy(in, out);
+                    copy(in, out, folder);
                 }
                 publish(packed, digest);
             }
@@ -98,6 +106,40 @@ final class Blobs {
             Files.deleteIfExists(plain);
             Files.deleteIfExists(packed);
         }
+    }
+
+    /// Stores a file unless the blob exists. A compressed file is kept as it is.
+    ///
+    /// @throws IOException also if its plain content has another digest
+    void addFile(Path source, String digest) throws IOException {
+        if (has(digest)) {
+            return;
+        }
+        Path copy = partial();
+        try {
+            requireRoom(Files.size(source));
+            Files.copy(source, copy, StandardCopyOption.REPLACE_EXISTING);
+            Files.setAttribute(copy, "unix:mode", 0600);
+            if (!accept(copy, digest)) {
+                try (InputStream content = Files.newInputStream(copy)) {
+                    if (!add(content).equals(digest)) {
+                        throw new IOException(source + " does not have the digest " + digest);
+                    }
+                }
+            }
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    /// The SHA-256 of a blob's compressed file, in hexadecimal. It is computed once, since most layers are part of many images.
+    String compressedDigest(String digest) throws IOException {
+        String hex = compressedDigests.get(digest);
+        if (hex == null) {
+            hex = Sha256.ofFile(file(digest));
+            compressedDigests.put(digest, hex);
+        }
+        return hex;
     }
 
     private static final class FastGzip extends GZIPOutputStream {
@@ -116,12 +158,13 @@ final class Blobs {
         return gzip ? new GZIPInputStream(in, BUFFER_BYTES) : in;
     }
 
-    private void copy(InputStream in, OutputStream out) throws IOException {
+    /// Copies a stream for as long as the disk of a directory has room.
+    static void copy(InputStream in, OutputStream out, Path folder) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long unchecked = CHECK_EVERY_BYTES;
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             if (unchecked >= CHECK_EVERY_BYTES) {
-                requireRoom(0);
+                requireRoom(folder, 0);
                 unchecked = 0;
             }
             out.write(buffer, 0, count);
@@ -145,6 +188,7 @@ final class Blobs {
             channel.force(true);
         }
         Files.move(partial, file(digest), StandardCopyOption.ATOMIC_MOVE);
+        compressedDigests.remove(digest);
         AtomicFile.syncFolder(folder);
     }
 
@@ -184,6 +228,7 @@ final class Blobs {
 
     /// Deletes all other files. Nothing may be on its way meanwhile.
     void retain(Set<String> digests) throws IOException {
+        compressedDigests.keySet().retainAll(digests);
         if (Files.isDirectory(folder)) {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file :

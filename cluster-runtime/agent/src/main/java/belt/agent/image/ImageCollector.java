@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,16 @@ final class ImageCollector {
     /// The share at which that ends.
     static final double LOW = 0.80;
 
+    /// Below this share, the caches of recent builds are kept.
+    private static final double CRITICAL = 0.95;
+
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    /// See {@link ImageBuilder#prune}.
+    interface BuildCaches {
+        void prune(Duration unused) throws IOException, InterruptedException;
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(ImageCollector.class);
 
     private final DockerEngine engine;
@@ -33,6 +44,7 @@ final class ImageCollector {
     private final Path folder;
     private final ImageOrigins origins;
     private final ImageSources sources;
+    private final BuildCaches caches;
     private @Nullable Path engineFolder;
 
     /// An image goes when it was unused at two looks in a row: one that was just pulled gets its container meanwhile.
@@ -44,7 +56,9 @@ final class ImageCollector {
             ImageStore store,
             LeaderQuestions leader,
             ImageOrigins origins,
-            Path folder) {
+            Path folder,
+            BuildCaches caches) {
+        this.caches = caches;
         this.origins = origins;
         this.sources = new ImageSources(origins, engine.images()::isInRegistry);
         this.engine = engine;
@@ -77,6 +91,9 @@ final class ImageCollector {
         }
         store.whileUnused(() -> {
             origins.retain(engine.images().list());
+            if (fullness() > LOW) {
+                caches.prune(fullness() < CRITICAL ? RECENT : Duration.ZERO);
+            }
             return true;
         });
     }

@@ -1,6 +1,7 @@
 package belt.agent.image;
 
 import belt.core.ProblemCode;
+import belt.model.image.BuildStream;
 
 /// Why a node does not have an image of the cluster.
 public enum NodeImageProblem implements ProblemCode {
@@ -8,6 +9,8 @@ public enum NodeImageProblem implements ProblemCode {
             "image.unavailable",
             "Look at belt image ls, and deploy or push the image again if no node has it"),
     BAD_ARCHIVE("image.bad-archive", "Write the archive with docker save, for one image"),
+    BAD_CONTEXT("image.bad-context", "Deploy again with a current version of belt"),
+    CACHE_MISS(BuildStream.CACHE_MISS, "Run the same command again"),
     DISK_FULL("image.disk-full", "Free room on the node's disk");
 
     private final String id;

@@ -7,6 +7,7 @@ import belt.core.Secret;
 import belt.engine.DockerEngine;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +34,7 @@ public final class NodeImages {
     private final Path folder;
     private final ImageOrigins origins;
     private final InstantSource clock;
+    private final ImageBuilder builder;
     private final KeyedLocks loads = new KeyedLocks();
     private volatile @Nullable Member member;
 
@@ -47,6 +48,25 @@ public final class NodeImages {
         this.folder = folder;
         this.origins = new ImageOrigins(folder.resolve("origins"));
         this.clock = clock;
+        var store =
+                new ImageBuilder.Store() {
+                    @Override
+                    public void provide(ClusterImage image) throws InterruptedException {
+                        NodeImages.this.provide(image);
+                    }
+
+                    @Override
+                    public String adopt(String id) throws IOException, InterruptedException {
+                        return NodeImages.this.adopt(id);
+                    }
+                };
+        this.builder =
+                new ImageBuilder(
+                        engine,
+                        new Buildx(Buildx.LOCATIONS, engine.socket()),
+                        origins,
+                        store,
+                        folder.resolve("builds"));
     }
 
     /// The node has become a member.
@@ -54,7 +74,13 @@ public final class NodeImages {
         leave();
         var exchange = new ImageExchange(node, folder, clock);
         var collector =
-                new ImageCollector(engine, exchange.store(), exchange.leader(), origins, folder);
+                new ImageCollector(
+                        engine,
+                        exchange.store(),
+                        exchange.leader(),
+                        origins,
+                        folder,
+                        unused -> builder.prune(unused, clock.instant()));
         member =
                 new Member(
                         exchange,
@@ -83,10 +109,11 @@ public final class NodeImages {
                                 NodeImageProblem.UNAVAILABLE, "this node is in no cluster"));
     }
 
-    private static void collect(ImageCollector collector) {
+    private void collect(ImageCollector collector) {
         try {
             while (Deadline.in(COLLECTION_INTERVAL).pause(COLLECTION_INTERVAL)) {
                 try {
+                    builder.recover();
                     collector.look();
                 } catch (BeltException.Unreachable e) {
                     LOG.debug("no images are removed: {}", e.getMessage());
@@ -127,30 +154,31 @@ public final class NodeImages {
                                 }));
     }
 
-    /// Builds an image, and keeps it.
+    public BuilderInfo builder() throws InterruptedException {
+        return builder.info();
+    }
+
+    /// The digests of those context files that a build has to upload.
+    public List<String> missingFiles(List<String> digests) {
+        return builder.missing(digests);
+    }
+
+    /// Builds an image from a {@link BuildStream}, and keeps it.
+    ///
+    /// @return its digest
+    public String build(InputStream request, Consumer<String> output) throws InterruptedException {
+        return using(NodeImageProblem.BAD_CONTEXT, () -> builder.build(request, output));
+    }
+
+    /// Builds an image from a tar archive with the classic builder, and keeps it.
     ///
     /// @return its digest
     /// @see EngineImages#build
-    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+    public String buildArchive(
+            Map<String, String> options, InputStream context, Consumer<String> output)
             throws InterruptedException {
-        var ofEngine = new HashMap<>(options);
-        String bases = Objects.requireNonNullElse(ofEngine.remove(ClusterImage.BASES), "");
         return using(
-                NodeImageProblem.BAD_ARCHIVE,
-                () -> {
-                    for (ClusterImage base :
-                            Stream.of(bases.split(",", -1))
-                                    .flatMap(name -> ClusterImage.find(name).stream())
-                                    .toList()) {
-                        provide(base);
-                    }
-                    return adopt(
-                            engine.images()
-                                    .build(
-                                            ofEngine,
-                                            context,
-                                            origins.buildRecorder().andThen(output)));
-                });
+                NodeImageProblem.BAD_ARCHIVE, () -> builder.buildArchive(options, context, output));
     }
 
     /// Pulls an image from its registry, and keeps it.
@@ -190,7 +218,14 @@ public final class NodeImages {
             return id;
         }
         try {
-            new EngineLayers(engine.images().folder()).copy(id, store.blobs());
+            Path root = engine.images().folder();
+            Optional<ContainerdLayers> containerd = ContainerdLayers.find(root, id);
+            if (containerd.isPresent()) {
+                String digest = store.add(containerd.get().copy(id, store.blobs())).digest();
+                engine.images().tag(id, ImageLoader.localName(digest));
+                return digest;
+            }
+            new EngineLayers(root).copy(id, store.blobs());
             return store.add(id).summary().digest();
         } catch (IOException e) {
             LOG.info("image {} is read through the engine's API: {}", id, e.toString());

@@ -61,7 +61,7 @@ final class OciArchive {
 
     private Map<String, Object> layer(String layer, boolean include) throws IOException {
         Path file = blobs.file(layer);
-        String hex = Sha256.ofFile(file);
+        String hex = blobs.compressedDigest(layer);
         if (include && written.add(hex)) {
             try (InputStream content = Files.newInputStream(file)) {
                 tar.file("blobs/sha256/" + hex, 0644, Instant.EPOCH, Files.size(file), content);

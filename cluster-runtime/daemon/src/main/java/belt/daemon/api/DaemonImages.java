@@ -5,6 +5,7 @@ import belt.core.Secret;
 import belt.http.swarm.node.ClusterImages;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import java.io.InputStream;
 import java.util.List;
@@ -25,9 +26,25 @@ record DaemonImages(NodeImages images) implements ClusterImages {
     }
 
     @Override
-    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+    public BuilderInfo builder() throws InterruptedException {
+        return images.builder();
+    }
+
+    @Override
+    public List<String> missingFiles(List<String> digests) {
+        return images.missingFiles(digests);
+    }
+
+    @Override
+    public String build(InputStream request, Consumer<String> output) throws InterruptedException {
+        return images.build(request, output);
+    }
+
+    @Override
+    public String buildArchive(
+            Map<String, String> options, InputStream context, Consumer<String> output)
             throws InterruptedException {
-        return images.build(options, context, output);
+        return images.buildArchive(options, context, output);
     }
 
     @Override

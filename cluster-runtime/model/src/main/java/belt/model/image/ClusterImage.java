@@ -85,4 +85,13 @@ public record ClusterImage(String repository, String tag, String digest) {
                 .map(image -> "sha256:" + image.tag())
                 .filter(ClusterImage::isDigest);
     }
+
+    /// The name that images use for a kernel's machine type.
+    public static String architecture(String machine) {
+        return switch (machine) {
+            case "x86_64" -> "amd64";
+            case "aarch64" -> "arm64";
+            default -> machine.startsWith("armv") ? "arm" : machine;
+        };
+    }
 }

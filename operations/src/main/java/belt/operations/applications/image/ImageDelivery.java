@@ -85,7 +85,7 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
         try {
             return stoppable(() ->
                     client.images()
-                            .build(
+                            .buildArchive(
                                     source.options(),
                                     out -> source.send(watched(out)),
                                     piece -> {

@@ -8,11 +8,14 @@ import belt.http.swarm.node.ClusterImages;
 import belt.http.swarm.node.LocalNode;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.BuildStream;
+import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import belt.spec.ApiError;
 import belt.spec.check.ImageName;
 import belt.spec.json.JsonWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +44,22 @@ public final class ClusterImagesApi {
     /// Before the route for all other registries.
     public void addTo(Router router) {
         router.on(Permission.READ, "GET", PATH, (exchange, _) -> list(exchange))
-                .on(Permission.DEPLOY, "POST", PATH + "/build", (exchange, _) -> build(exchange))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        PATH + "/build",
+                        (exchange, _) -> buildArchive(exchange))
+                .on(Permission.READ, "GET", PATH + "/builder", (exchange, _) -> builder(exchange))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        PATH + "/builder/missing",
+                        (exchange, _) -> missingFiles(exchange))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        PATH + "/builder/build",
+                        (exchange, _) -> ProgressReply.of(exchange, images()::build))
                 .on(Permission.DEPLOY, "POST", PATH + "/load", (exchange, _) -> load(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/pull", (exchange, _) -> pull(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/tag", (exchange, _) -> tag(exchange))
@@ -89,13 +107,37 @@ public final class ClusterImagesApi {
         json.array("Services", status.services(), JsonWriter::value);
     }
 
-    private void build(Exchange exchange) throws IOException, InterruptedException {
+    private void builder(Exchange exchange) throws InterruptedException {
+        BuilderInfo info = images().builder();
+        exchange.json(
+                200,
+                json ->
+                        json.object(o -> {
+                            o.text("Engine", info.engine());
+                            o.text("Buildx", info.buildx());
+                        }));
+    }
+
+    /// The request and the response have one digest on each line.
+    private void missingFiles(Exchange exchange) throws IOException, InterruptedException {
+        List<String> digests =
+                new String(exchange.body(BuildStream.MAX_DIGESTS * 65), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList();
+        exchange.send(
+                200,
+                "text/plain",
+                String.join("\n", images().missingFiles(digests)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void buildArchive(Exchange exchange) throws IOException, InterruptedException {
         ClusterImages images = images();
         Map<String, String> options =
                 BUILD_OPTIONS.stream()
                         .filter(exchange.query()::has)
                         .collect(Collectors.toMap(name -> name, exchange.query()::text));
-        ProgressReply.of(exchange, (context, output) -> images.build(options, context, output));
+        ProgressReply.of(
+                exchange, (context, output) -> images.buildArchive(options, context, output));
     }
 
     private void load(Exchange exchange) throws IOException, InterruptedException {

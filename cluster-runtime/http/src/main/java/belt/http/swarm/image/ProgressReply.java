@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// The response to long work on an image: a JSON object a line. `Output` has what a build prints; the last line has `Digest` or `Error`.
+/// The response to long work on an image: a JSON object a line. `Output` has what a build prints; the last line has `Digest`, or `Error` and `Code`.
 /// Empty objects in between show that the node is alive, and end the work when its client has gone.
 final class ProgressReply {
     private static final Duration PULSE = Duration.ofSeconds(1);
@@ -61,7 +61,11 @@ final class ProgressReply {
             String digest = work.run(new Unclosed(body), this::output);
             last = json -> json.text("Digest", digest);
         } catch (BeltException e) {
-            last = json -> json.text("Error", String.valueOf(e.getMessage()));
+            last =
+                    json -> {
+                        json.text("Error", String.valueOf(e.getMessage()));
+                        json.text("Code", e.code().id());
+                    };
         }
         body.transferTo(
                 OutputStream.nullOutputStream()); // the client reads only when it has sent all

@@ -3,6 +3,7 @@ package belt.http.swarm.node;
 import belt.core.Secret;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import java.io.InputStream;
 import java.util.List;
@@ -18,9 +19,19 @@ public interface ClusterImages {
     /// @throws belt.core.BeltException.NotFound if no image has the name
     ImageSummary require(String name) throws InterruptedException;
 
-    /// @param options the parameters of the engine's `POST /build`
+    BuilderInfo builder() throws InterruptedException;
+
+    /// The digests of those context files that a build has to upload.
+    List<String> missingFiles(List<String> digests);
+
+    /// @param request a {@link belt.model.image.BuildStream}
     /// @param output gets what the build prints, in pieces
-    String build(Map<String, String> options, InputStream context, Consumer<String> output)
+    String build(InputStream request, Consumer<String> output) throws InterruptedException;
+
+    /// Builds for older versions of `belt`.
+    ///
+    /// @param options the parameters of the engine's `POST /build`
+    String buildArchive(Map<String, String> options, InputStream context, Consumer<String> output)
             throws InterruptedException;
 
     /// @param archive as `docker save` writes it

@@ -1,0 +1,36 @@
+package belt.model.image;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What a node can build with.
+///
+/// @param engine the engine's version
+/// @param buildx the version of buildx; empty if it is not installed
+public record BuilderInfo(String engine, String buildx) {
+    private static final Pattern VERSION = Pattern.compile("v?(\\d{1,6})\\.(\\d{1,6}).*");
+
+    /// Why the node cannot use BuildKit. Engine 23 is the first whose built-in frontend has here-documents and named contexts.
+    public Optional<String> findObstacle() {
+        if (isOlder(engine, 23, 0)) {
+            return Optional.of("Docker Engine " + engine + " is older than 23.0");
+        }
+        if (buildx.isEmpty()) {
+            return Optional.of("buildx is not installed");
+        }
+        return isOlder(buildx, 0, 10)
+                ? Optional.of("buildx " + buildx + " is older than 0.10")
+                : Optional.empty();
+    }
+
+    /// Some distributions build without a version number or with 0.0; these count as current.
+    private static boolean isOlder(String version, int major, int minor) {
+        Matcher parts = VERSION.matcher(version);
+        if (!parts.matches() || version.matches("v?0\\.0\\..*")) {
+            return false;
+        }
+        int actual = Integer.parseInt(parts.group(1));
+        return actual < major || (actual == major && Integer.parseInt(parts.group(2)) < minor);
+    }
+}
