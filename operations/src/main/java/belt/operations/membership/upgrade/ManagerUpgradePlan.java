@@ -44,7 +44,8 @@ public record ManagerUpgradePlan(
     /// @param node as the cluster knows it when the plan is made
     /// @param change its new size; null if it keeps its size
     /// @param update what provisioning would change on it; empty if nothing
-    public record Step(Machine machine, NodeSummary node, @Nullable Change change, String update) {
+    public record Step(Machine machine, NodeSummary node, @Nullable Change change, String update)
+            implements belt.operations.workspace.plan.Step<ManagerUpgrade.Turn> {
         /// Whether an earlier upgrade did not end.
         boolean interrupted() {
             return isMarked(node);
@@ -55,7 +56,26 @@ public record ManagerUpgradePlan(
             return change != null || !update.isEmpty();
         }
 
-        PlannedChange planned() {
+        @Override
+        public void execute(ManagerUpgrade.Turn turn) throws InterruptedException {
+            boolean demotes = node.manager() && changesMachine();
+            if (demotes) {
+                turn.requireQuorumWithout(node);
+            }
+            if (demotes && change == null) {
+                turn.requireUpgradable(machine);
+            }
+            if (demotes || !node.manager()) {
+                turn.demote(node);
+            }
+            if (changesMachine()) {
+                turn.change(machine, change);
+            }
+            turn.promote(node, machine);
+        }
+
+        @Override
+        public PlannedChange planned() {
             var parts = new ArrayList<String>();
             if (interrupted()) {
                 parts.add("finish an interrupted upgrade");

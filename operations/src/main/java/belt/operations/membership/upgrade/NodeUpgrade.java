@@ -13,33 +13,26 @@ import belt.operations.membership.power.MachineSteps;
 import belt.operations.membership.power.PowerChange;
 import belt.operations.membership.power.RollingOperation;
 import belt.operations.membership.power.StageProgress;
-import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Step;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /// Upgrades nodes in batches while the cluster works. Tasks move away first where containers may end; the next batch
 /// begins when all nodes of this one are ready again.
 ///
 /// @param clusterContext the cluster
 /// @param progress shows how far each node is
-/// @param scope what is upgraded beside beltd
 /// @param batch how many workers at once
 /// @param agreed what the operator was told of tasks and their data
 public record NodeUpgrade(
-        ClusterContext clusterContext,
-        Progress progress,
-        Scope scope,
-        int batch,
-        Relocation agreed) {
+        ClusterContext clusterContext, Progress progress, int batch, Relocation agreed) {
+
     /// @param nodes all nodes of the cluster
     /// @return one outcome a node, except for those not tried after a failure
     public List<Outcome<Machine>> run(NodeUpgradePlan plan, List<NodeSummary> nodes)
@@ -50,28 +43,24 @@ public record NodeUpgrade(
     }
 
     private List<RollingOperation.Step> steps(List<Step> planned) {
-        List<NodeSummary> moving =
-                planned.stream().filter(Step::interrupts).map(Step::node).toList();
-        Set<String> stopped = names(planned.stream().filter(Step::leftStopped));
-        List<Step> upgraded =
-                planned.stream().filter(step -> step.interrupts() && !step.leftStopped()).toList();
-        var reboots =
-                new HashSet<>(
-                        scope.packages()
-                                ? Set.of()
-                                : names(upgraded.stream().filter(Step::reboot)));
+        var work = new NodeBatch();
+        planned.forEach(step -> step.execute(work));
+        List<NodeSummary> moving = work.drained();
         var members = new MemberSteps(clusterContext, progress);
         var machines = new MachineSteps(clusterContext, new StageProgress(progress));
-        RollingOperation.Step packages = each -> reboots.addAll(upgradePackages(upgraded, each));
+        RollingOperation.Step packages = each -> runCommands(work.commands(), each);
         var evacuation = new Evacuation(clusterContext, Apis.of(clusterContext));
         var waiting = new HashMap<String, Long>();
         return List.of(
                 _ -> waiting.putAll(evacuation.runningWithClaims(moving)),
                 members.drain(moving, agreed),
-                machines.power(
-                        PowerChange.START, "starting", each -> stopped.contains(each.name())),
-                packages.onlyIf(scope.packages()),
-                machines.reboot(each -> reboots.contains(each.name())),
+                machines.power(PowerChange.START, "starting", work::starts),
+                packages.onlyIf(!work.commands().isEmpty()),
+                each ->
+                        machines.reboot(machine ->
+                                        work.reboots(machine)
+                                                && each.findProblem(machine.name()).isEmpty())
+                                .run(each),
                 machines.updateDaemon(_ -> true),
                 members.undrain(moving),
                 each -> {
@@ -83,51 +72,29 @@ public record NodeUpgrade(
                 this::report);
     }
 
-    private static Set<String> names(Stream<Step> steps) {
-        return steps.map(step -> step.machine().name()).collect(Collectors.toSet());
-    }
-
-    /// @return the names of machines to reboot
-    private Set<String> upgradePackages(List<Step> steps, Batch together)
+    private void runCommands(Map<Machine, List<NodeBatch.Command>> commands, Batch together)
             throws InterruptedException {
-        SshClient ssh =
-                new ClusterSsh(clusterContext).client(steps.stream().map(Step::machine).toList());
-        List<Fanout.Job<Boolean>> jobs =
-                steps.stream()
-                        .map(step ->
-                                new Fanout.Job<>(
-                                        step.machine().name(), () -> upgradePackages(ssh, step)))
-                        .toList();
-        var reboots = new HashSet<String>();
-        for (Outcome<Boolean> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
-            if (outcome instanceof Outcome.Failed<Boolean>(var name, var problem)) {
+        SshClient client = new ClusterSsh(clusterContext).client(List.copyOf(commands.keySet()));
+        var jobs = new ArrayList<Fanout.Job<Machine>>();
+        commands.forEach((machine, own) ->
+                jobs.add(
+                        new Fanout.Job<>(machine.name(), () -> runCommands(client, machine, own))));
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 together.fail(name, problem);
-            } else if (outcome instanceof Outcome.Done<Boolean>(var name, var reboot) && reboot) {
-                reboots.add(name);
             }
         }
-        return reboots;
     }
 
-    /// @return whether the machine has to reboot
-    private boolean upgradePackages(SshClient ssh, Step step) throws InterruptedException {
-        String name = step.machine().name();
-        try (SshSession session = ssh.connect(ClusterSsh.target(step.machine()))) {
-            if (!step.newer().engine().isEmpty()) {
-                progress.state(name, "upgrading its engine");
-                PackageUpgrades.upgradeEngine(session);
-            } else if (step.interrupted() && !step.node().engineVersion().isEmpty()) {
-                // the earlier run may have ended between the installation and the restart
-                progress.state(name, "restarting its engine");
-                PackageUpgrades.restartEngine(session);
+    private Machine runCommands(SshClient client, Machine machine, List<NodeBatch.Command> commands)
+            throws InterruptedException {
+        try (SshSession session = client.connect(ClusterSsh.target(machine))) {
+            for (NodeBatch.Command command : commands) {
+                progress.state(machine.name(), command.state());
+                command.work().run(session);
             }
-            if (scope.system() && step.newer().packages() > 0) {
-                progress.state(name, "upgrading its packages");
-                PackageUpgrades.upgradeAll(session);
-            }
-            return step.reboot()
-                    || scope.system() && PackageUpgrades.newer(session, false).reboot();
         }
+        return machine;
     }
 
     private void report(Batch ended) {

@@ -49,12 +49,11 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     ///
     /// @param update what provisioning would change on it; empty if nothing
     /// @param newer what its package source has newer, of what is to be upgraded
-    /// @param reboot whether it reboots in any case
-    public record Step(
-            Machine machine, NodeSummary node, String update, Newer newer, boolean reboot) {
+    public record Step(Machine machine, NodeSummary node, String update, Newer newer, Scope scope)
+            implements belt.operations.workspace.plan.Step<NodeBatch> {
         /// Whether its containers may end, so that its tasks move before.
         boolean interrupts() {
-            return reboot || !newer.equals(Newer.NOTHING) || interrupted();
+            return scope.reboot() || !newer.equals(Newer.NOTHING) || interrupted();
         }
 
         boolean interrupted() {
@@ -75,7 +74,66 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             return !update.isEmpty() || interrupts() || restarting();
         }
 
-        private PlannedChange planned() {
+        /// An earlier run may have ended between the engine's installation and its restart.
+        private boolean restartsEngine() {
+            return scope.packages()
+                    && interrupted()
+                    && !leftStopped()
+                    && newer.engine().isEmpty()
+                    && !node.engineVersion().isEmpty();
+        }
+
+        private boolean rebootsIfNeeded() {
+            return scope.system() && !scope.reboot() && interrupts() && !leftStopped();
+        }
+
+        @Override
+        public void execute(NodeBatch batch) {
+            if (interrupts()) {
+                batch.drain(node);
+            }
+            if (leftStopped()) {
+                batch.start(machine);
+            } else if (scope.reboot()) {
+                batch.reboot(machine);
+            }
+            if (!newer.engine().isEmpty()) {
+                batch.overSsh(machine, "upgrading its engine", PackageUpgrades::upgradeEngine);
+            }
+            if (restartsEngine()) {
+                batch.overSsh(machine, "restarting its engine", PackageUpgrades::restartEngine);
+            }
+            if (newer.packages() > 0) {
+                batch.overSsh(machine, "upgrading its packages", PackageUpgrades::upgradeAll);
+            }
+            if (rebootsIfNeeded()) {
+                batch.overSsh(
+                        machine,
+                        "checking its kernel",
+                        session -> {
+                            if (PackageUpgrades.newer(session, false).reboot()) {
+                                batch.reboot(machine);
+                            }
+                        });
+            }
+        }
+
+        private List<String> sideEffects() {
+            var effects = new ArrayList<String>();
+            if (leftStopped()) {
+                effects.add("start the machine");
+            }
+            if (restartsEngine()) {
+                effects.add("restart the engine");
+            }
+            if (rebootsIfNeeded() && !newer.reboot()) {
+                effects.add("reboot if the new packages require it");
+            }
+            return effects;
+        }
+
+        @Override
+        public PlannedChange planned() {
             var parts = new ArrayList<String>();
             if (interrupted() || restarting()) {
                 parts.add("finish an interrupted upgrade");
@@ -89,10 +147,11 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             if (newer.packages() > 0) {
                 parts.add(newer.packages() + " packages");
             }
-            if (reboot || newer.reboot()) {
+            if (scope.reboot() || newer.reboot()) {
                 parts.add("reboot");
             }
-            return PlannedChange.update("node", machine.name(), String.join(", ", parts));
+            return PlannedChange.update("node", machine.name(), String.join(", ", parts))
+                    .with(sideEffects());
         }
     }
 
@@ -130,7 +189,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                             node,
                             updates.getOrDefault(machine.name(), ""),
                             newer.getOrDefault(machine.name(), Newer.NOTHING),
-                            scope.reboot());
+                            scope);
             if (step.isNeeded()) {
                 steps.add(step);
             } else {

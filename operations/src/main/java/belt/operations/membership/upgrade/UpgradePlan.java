@@ -19,7 +19,6 @@ public record UpgradePlan(
         Relocation byDemotion,
         NodeUpgradePlan inPlace,
         Relocation byDrain,
-        NodeUpgradePlan.Scope scope,
         int batch) {
     public List<PlannedChange> planned() {
         return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();

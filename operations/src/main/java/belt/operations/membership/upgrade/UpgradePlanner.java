@@ -72,7 +72,6 @@ public record UpgradePlanner(
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(clusterContext),
                 inPlace,
                 inPlace.relocation(clusterContext, nodes, batch),
-                scope,
                 batch);
     }
 

@@ -28,12 +28,7 @@ public record UpgradeRun(ClusterContext clusterContext, Progress progress, Strin
                             .list(); // another manager leads now
         }
         List<Outcome<Machine>> outcomes =
-                new NodeUpgrade(
-                                clusterContext,
-                                progress,
-                                plan.scope(),
-                                plan.batch(),
-                                plan.byDrain())
+                new NodeUpgrade(clusterContext, progress, plan.batch(), plan.byDrain())
                         .run(plan.inPlace(), nodes);
         OutcomeSummary.remember(clusterContext.cluster(), outcomes);
         OutcomeSummary.require(outcomes, "were not upgraded");
