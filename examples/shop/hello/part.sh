@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2028,SC2091 # commands are built as text
 # What each part of the shop does with nothing but busybox.
 data=/var/lib/postgresql/data/products
 

@@ -71,10 +71,12 @@ class CommonFormsTest {
                 node,
                 "package: {name: curl, allow_downgrade: yes, default_release: backports, enablerepo: ''}");
         assertThat(String.join("\n", node.ran))
-                .contains("install --target-release=backports --allow-downgrades \"$@\"");
+                .contains(
+                        "install_missing default --target-release=backports --allow-downgrades curl");
         run(node, "dnf: {name: git, enablerepo: 'a,b'}");
         assertThat(String.join("\n", node.ran))
-                .contains("dnf -y -q install --enablerepo=a --enablerepo=b \"$@\"");
+                .contains(
+                        "manager=dnf", "install_missing default --enablerepo=a --enablerepo=b git");
         assertThat(run(node, "package: {name: jq, enablerepo: extra}").getFirst())
                 .contains("FAILED", "apt has no argument enablerepo");
     }

@@ -32,10 +32,11 @@ import org.jspecify.annotations.Nullable;
 /// A Debian host in memory with files and packages. Other commands return what the test set, or do nothing and succeed.
 public final class FakeNode implements NodeConnection {
     private static final String FROM_INPUT = "eval \"$(cat)\"";
-    private static final Pattern STAT_SCRIPT = Pattern.compile("^for p in (.+); do\nif \\[ -L");
+    private static final Pattern STAT_SCRIPT =
+            Pattern.compile("^set -- (.+)\n(?s:.*); do\nif \\[ -L");
     private static final Pattern EXISTS = Pattern.compile("^\\[ -e (\\S+) ] && echo y$");
     private static final Pattern CONTENT = Pattern.compile("^base64 <(\\S+)$");
-    private static final Pattern PACKAGES = Pattern.compile("for n in (.*); do ! has ");
+    private static final Pattern PACKAGES = Pattern.compile("(?m)^query_packages (.*)");
     private static final Pattern INSTALL = Pattern.compile("(install|remove the packages) (.*)");
     private static final Pattern CHANGE = Pattern.compile("^(chmod|chown) (\\S+) (\\S+)$");
 

@@ -301,12 +301,12 @@ class ModulesTest {
 
     @Test
     void upgradesAreChangesIfSomethingDiffersAfterwards() throws Exception {
-        node.answers("get -y  install", 0, "changed=yes\n", "");
+        node.answers("install_newest default nginx", 0, "changed=yes\n", "");
         play("apt: {name: nginx, state: latest}");
         assertThat(events.element().lines()).containsExactly("install the newest nginx");
-        node.answers("dist-upgrade", 0, "changed=no\n", "");
+        node.answers("upgrade_packages full\n", 0, "changed=no\n", "");
         assertThat(play("apt: {upgrade: dist, update_cache: yes}").nothingToDo()).isTrue();
-        assertThat(node.ran).last().asString().contains("until out=$(get update 2>&1)");
+        assertThat(node.ran).last().asString().contains("\nrefresh_lists \n");
     }
 
     @ParameterizedTest
@@ -324,7 +324,7 @@ class ModulesTest {
             })
     void servicesAreBroughtToTheirState(String given, String done) throws Exception {
         String[] words = given.split(" ", 3);
-        node.answers("systemctl is-active x", 0, words[0] + "\n" + words[1] + "\n", "");
+        node.answers("^unit=x", 0, words[0] + "\n" + words[1] + "\n", "");
         assertThat(play("service: " + words[2]).failure()).isEmpty();
         assertThat(String.join(" · ", events.element().lines()))
                 .isEqualTo(done == null ? "" : done);
@@ -332,7 +332,7 @@ class ModulesTest {
 
     @Test
     void servicesNeedSystemd() throws Exception {
-        node.answers("systemctl is-active x", 0, "none\n", "");
+        node.answers("^unit=x", 0, "none\n", "");
         assertThat(failure("systemd: {unit: x, state: started}"))
                 .isEqualTo("the node does not run systemd, belt manages no services there");
         assertThatThrownBy(() -> play("service: {name: x}"))
@@ -491,7 +491,7 @@ class ModulesTest {
         assertThat(play("hostname: {name: old}").nothingToDo()).isTrue();
         play("reboot: {reboot_timeout: 30, test_command: uptime}");
         assertThat(node.ran).endsWith("* reboot within 30 s", "# sh -c uptime");
-        node.answers("^n=br_netfilter", 0, "no\nno\n", "");
+        node.answers("^module=br_netfilter", 0, "no\nno\n", "");
         play("modprobe: {name: br_netfilter, params: a=1, persistent: present}");
         assertThat(node.ran).last().isEqualTo("# modprobe br_netfilter a=1");
         assertThat(node.files).containsKey("/etc/modules-load.d/br_netfilter.conf");

@@ -3,6 +3,7 @@ package belt.provision;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
+import belt.core.shell.ShellScript;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
@@ -26,15 +27,9 @@ final class BootWait {
     /// cloud-init that systemd did not start never reports its end, so it is not queried there. Once it is
     /// over the query has no limit: on a slow machine Python alone takes longer to start.
     private static final String SCRIPT =
-            """
-            [ -e /run/cloud-init/result.json ] || [ -d /run/systemd/system ] || exit 0
-            command -v cloud-init >/dev/null 2>&1 || exit 0
-            if [ -e /run/cloud-init/result.json ] || [ -e /run/cloud-init/disabled ]; then
-                exec cloud-init status --wait 2>&1
-            fi
-            timeout %d cloud-init status --wait 2>&1
-            """
-                    .formatted(POLL_INTERVAL.toSeconds());
+            ShellScript.load(BootWait.class, "await-cloud-init.sh")
+                    .with("seconds", POLL_INTERVAL.toSeconds())
+                    .text();
 
     private final SshSession session;
     private final StopRequest stop;

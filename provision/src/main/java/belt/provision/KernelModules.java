@@ -1,9 +1,10 @@
 package belt.provision;
 
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Step;
 import belt.provision.system.NodePaths;
-import belt.provision.system.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,11 +19,11 @@ final class KernelModules {
     private static final String CONNTRACK = "nf_conntrack";
 
     private static final String INSTALL_EXTRA =
-            """
-            dnf -y -q install "kernel-modules-extra-$(uname -r)" && exit 0
-            echo 'if the source no longer has this version: dnf -y install kernel-modules-extra, dnf -y upgrade, then reboot'
-            exit 1
-            """;
+            PackageScripts.exportProxy()
+                    .then(PackageScripts.functions())
+                    .then(ShellScript.load(KernelModules.class, "install-extra-modules.sh"))
+                    .with("manager", "dnf")
+                    .text();
 
     private KernelModules() {}
 
@@ -37,7 +38,7 @@ final class KernelModules {
         return Optional.of(
                 new Step.Exec(
                         "install kernel-modules-extra-" + kernel,
-                        Proxy.EXPORT + INSTALL_EXTRA,
+                        INSTALL_EXTRA,
                         Duration.ofMinutes(30)));
     }
 

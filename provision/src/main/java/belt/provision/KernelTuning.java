@@ -1,6 +1,7 @@
 package belt.provision;
 
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Plan;
@@ -128,15 +129,9 @@ public final class KernelTuning {
     static Step restore() {
         return new Step.Exec(
                 "set the kernel values from before",
-                """
-                [ -f %1$s ] || exit 0
-                while IFS== read -r k v; do
-                    # containers that stay need it, and their engine set it before us or would have
-                    [ "$k" = net.ipv4.ip_forward ] && command -v dockerd >/dev/null && continue
-                    echo "$v" >"/proc/sys/$(echo "$k" | tr . /)" || :
-                done <%1$s 2>/dev/null
-                """
-                        .formatted(NodePaths.SYSCTL_BEFORE),
+                ShellScript.load(KernelTuning.class, "restore-sysctl.sh")
+                        .with("recorded", NodePaths.SYSCTL_BEFORE)
+                        .text(),
                 Duration.ofSeconds(30));
     }
 }

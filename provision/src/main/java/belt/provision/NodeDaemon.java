@@ -1,5 +1,6 @@
 package belt.provision;
 
+import belt.core.shell.ShellScript;
 import belt.provision.step.Condition;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
@@ -45,42 +46,26 @@ record NodeDaemon(String unit, String name, List<String> sockets, String ping, b
     }
 
     private String unitSigns() {
-        return """
-        s=$(systemctl is-active %1$s)
-        [ "$s" = active ] || [ "$s" = activating ] || exit 1
-        p=$(systemctl show -p MainPID --value %1$s)
-        log=$(journalctl -u %1$s -n 1 -o cat --show-cursor --no-pager 2>/dev/null | tail -n 1)
-        """
-                        .formatted(unit)
-                + SIGNS;
+        return ShellScript.load(NodeDaemon.class, "systemd-daemon.sh")
+                .with("unit", unit)
+                .then(SIGNS)
+                .text();
     }
 
     private String supervisedSigns() {
-        return """
-        %s status %s | grep -q 'running\\|waiting' || exit 1
-        p=0
-        read -r p b <%s/%s.child
-        log=$(wc -c <%s/%s.log)
-        """
-                        .formatted(
-                                NodePaths.SUPERVISE,
-                                name,
-                                NodePaths.RUN_DIR,
-                                name,
-                                NodePaths.LOG_DIR,
-                                name)
-                + SIGNS;
+        return ShellScript.load(NodeDaemon.class, "supervised-daemon.sh")
+                .with("supervise", NodePaths.SUPERVISE)
+                .with("name", name)
+                .with("run_dir", NodePaths.RUN_DIR)
+                .with("log_dir", NodePaths.LOG_DIR)
+                .then(SIGNS)
+                .text();
     }
 
     /// Whole seconds of processor time: they grow for a working process on a busy host, too, but not for a hanging one.
     /// Nor does one hang that waits for a processor or a disk.
-    private static final String SIGNS =
-            """
-            cpu=$(sed 's/^.*) //' "/proc/$p/stat" 2>/dev/null | awk '{print int(($12 + $13) / 100)}')
-            echo "$p"
-            busy=$(grep -qs ') [RD] ' "/proc/$p"/task/*/stat && date +%s)
-            echo "$cpu $log $busy"
-            """;
+    private static final ShellScript SIGNS =
+            ShellScript.load(NodeDaemon.class, "daemon-progress.sh");
 
     private String evidence() {
         return systemd

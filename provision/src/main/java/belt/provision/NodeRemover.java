@@ -1,5 +1,6 @@
 package belt.provision;
 
+import belt.core.shell.ShellScript;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Plan;
@@ -111,16 +112,11 @@ public final class NodeRemover {
 
     /// The same steps that the holder of beltd's socket does by itself some time after beltd has ended.
     private static String handBack() {
-        return """
-        if [ %1$s -ef %2$s ]; then
-            [ -S %3$s ] && mv -f %3$s %1$s || rm -f %1$s
-        fi
-        read -r p _ <%4$s && kill "$p" || :
-        """
-                .formatted(
-                        NodePaths.DOCKER_SOCKET,
-                        NodePaths.SHARED_SOCKET,
-                        NodePaths.ENGINE_SOCKET,
-                        NodePaths.SOCKET_HOLDER);
+        return ShellScript.load(NodeRemover.class, "hand-back-socket.sh")
+                .with("socket", NodePaths.DOCKER_SOCKET)
+                .with("shared", NodePaths.SHARED_SOCKET)
+                .with("engine", NodePaths.ENGINE_SOCKET)
+                .with("holder", NodePaths.SOCKET_HOLDER)
+                .text();
     }
 }

@@ -1,5 +1,7 @@
+#!/bin/sh
 # Records what provisioning and beltd are about to change, for restore-found.sh.
 set -e
+# shellcheck disable=SC2174 # /etc exists
 mkdir -p -m 755 /etc/belt
 rm -rf /etc/belt/found.new
 mkdir -m 700 /etc/belt/found.new

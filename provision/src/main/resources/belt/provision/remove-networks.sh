@@ -1,9 +1,12 @@
+#!/bin/sh
+# shellcheck disable=SC2086 # rules are split into words
 # Removes what any version of beltd has made in the kernel, by the names of docs/design/contracts.md. beltd leaves it
 # there when it ends, so that tasks outlive it.
 exec 2>/dev/null # a node may lack each of these programs
 ip -o link show |
     sed -nE 's/^[0-9]+: (belt(0|wg|probe|-sites)|bvx[0-9]+|b[ct][a-z0-9]{12})[@:].*/\1/p' |
     while read -r link; do ip link del "$link"; done
+# shellcheck disable=SC2010 # the pattern admits only plain names
 for place in $(ls /run/netns | grep -xE 'belt-((task-)?[a-z0-9]{25}|tunnel|probe)'); do
     # a process may keep the namespace, and these their UDP ports
     for link in vx0 beltwg; do ip -n "$place" link del $link; done

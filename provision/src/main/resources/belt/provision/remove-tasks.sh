@@ -1,3 +1,4 @@
+#!/bin/sh
 # Most tasks end when the node leaves its cluster; a node whose beltd did not answer has not left.
 for group in /sys/fs/cgroup/belt-exec /sys/fs/cgroup/*/belt-exec; do
     for task in "$group"/*/; do
@@ -13,6 +14,7 @@ umount /run/belt/files 2>/dev/null
 rmdir /run/belt-files 2>/dev/null
 export DOCKER_HOST=unix:///run/docker.sock
 ids=$(docker ps -aq --filter label=com.docker.swarm.task.id 2>/dev/null) || exit 0
+# shellcheck disable=SC2086 # a list of ids
 [ -z "$ids" ] || docker rm -f $ids >/dev/null
 for network in $(docker network ls -q --filter driver=belt); do
     for container in $(docker ps -aq --filter "network=$network"); do

@@ -1,3 +1,4 @@
+#!/bin/sh
 # Takes belt's settings from the engine without a restart. $1: the file to become its configuration; empty for none
 # A reload ignores what the file lacks, so the engine first reads one that turns belt's settings off.
 set -e

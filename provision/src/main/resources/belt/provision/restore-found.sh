@@ -1,3 +1,4 @@
+#!/bin/sh
 # Puts back what record-found.sh has recorded, unless somebody else has changed it since, or needs it. $1: the node's name
 cd /etc/belt/found || exit
 if [ "$(cat /proc/sys/kernel/hostname)" = "$1" ]; then
@@ -28,8 +29,8 @@ for v in 4 6; do
     grep -rqsE "^ *net.ipv$v.(ip_forward|conf.all.forwarding) *= *1" /etc/sysctl.conf /etc/sysctl.d /etc/ufw/sysctl.conf && continue
     setting=/proc/sys/net/ipv$v/conf/all/forwarding
     [ "$(cat $setting)" = 1 ] && echo 0 >$setting || continue
-    grep -q DROP policy$v || ${family}tables -w -P FORWARD ACCEPT
-    nft delete table $family belt_forward
+    grep -q DROP policy$v || "${family}"tables -w -P FORWARD ACCEPT
+    nft delete table "$family" belt_forward
 done 2>/dev/null
 
 xargs rmdir <new-folders 2>/dev/null

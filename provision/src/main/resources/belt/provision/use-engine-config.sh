@@ -1,3 +1,4 @@
+#!/bin/sh
 # Lets the engine check its next configuration, then run with it; if it does not, the former one is put back.
 # $1: who runs the engine: systemd, supervisor or other. $2: whether a running engine is to reload or to restart.
 runner=$1 action=$2

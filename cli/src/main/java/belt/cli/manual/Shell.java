@@ -4,13 +4,9 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import belt.core.shell.ShellScript;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /// A shell that completes `belt` command lines. Its script is the resource of its name beside this class, preceded by
 /// two functions that list commands and options, so that completing them does not start belt. `_belt_words` gives the
@@ -112,11 +108,6 @@ public enum Shell {
     }
 
     private static String resource(String name) {
-        try (InputStream in = Shell.class.getResourceAsStream(name)) {
-            return new String(
-                    Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellScript.load(Shell.class, name).text();
     }
 }

@@ -36,6 +36,7 @@ _belt() {
         arguments=''
         _belt_options "$command" || true
     fi
+    # shellcheck disable=SC2154 # defined by the generated header
     [[ $arguments != *SERVICE* ]] || offers+=$'\n'$(sh -c "$_belt_names" belt services "$context" 2>/dev/null)
     case $arguments in
     *SELECTOR* | *NODE* | *PATTERN*)
@@ -51,6 +52,7 @@ _belt() {
     if [[ -n $names ]]; then
         local - IFS=$'\n'
         set -f
+        # shellcheck disable=SC2207 # bash 3 has no mapfile
         COMPREPLY=($(begun=$current LC_ALL=C awk 'substr($0, 1, length(ENVIRON["begun"])) == ENVIRON["begun"]' <<<"$names"))
     fi
     while IFS= read -r entry; do

@@ -1,3 +1,4 @@
+#!/bin/sh
 # machines [CLUSTER], or clusters: their names, from the files that belt keeps; services [CLUSTER]: from the active node
 at=$PWD
 while [ ! -d "$at/.belt" ]; do [ -n "$at" ] || exit 1; at=${at%/*}; done

@@ -61,7 +61,7 @@ record HostShell(Host host, ChangeGate gate) {
 
     private Result step(String script) throws IOException {
         if (script.contains("tar -xzf")) {
-            return unpack(word("v=(\\S+)", script), word("echo (\\w{64})", script));
+            return unpack(word("version=(\\S+)", script), word("sha256=(\\w{64})", script));
         }
         if (script.startsWith("mkdir -p ") && script.contains("chown 0:0")) {
             String path = word("mkdir -p (\\S+)", script);
@@ -137,7 +137,7 @@ record HostShell(Host host, ChangeGate gate) {
                                     packages,
                                     kernel.running() < kernel.installed() ? "yes" : "no"));
         }
-        if (script.contains("--with-new-pkgs")) {
+        if (script.contains("upgrade_packages safe")) {
             return change(
                     "upgrade all packages",
                     () -> {

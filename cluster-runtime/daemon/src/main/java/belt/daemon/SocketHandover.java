@@ -1,5 +1,6 @@
 package belt.daemon;
 
+import belt.core.shell.ShellScript;
 import belt.http.server.SocketSuccession;
 import belt.linux.ProcessId;
 import belt.linux.SocketHolder;
@@ -23,20 +24,7 @@ final class SocketHandover implements SocketSuccession {
 
     /// Runs for as long as the process named in `server`, and for `patience` seconds after it. Starts nothing but `sleep`.
     private static final String HOLDER =
-            """
-            path=$1 shared=$2 engine=$3 server=$4 patience=$5
-            serves() {
-                read -r pid began <"$server" && read -r stat <"/proc/$pid/stat" || return 1
-                set -- ${stat##*) }
-                [ "$1" != Z ] && [ "${20}" = "$began" ]
-            }
-            left=$patience
-            while [ "$left" -gt 0 ]; do
-                sleep 2
-                if serves; then left=$patience; else left=$((left - 2)); fi
-            done
-            [ ! "$path" -ef "$shared" ] || [ ! -S "$engine" ] || mv -f "$engine" "$path"
-            """;
+            ShellScript.load(SocketHandover.class, "hold-socket.sh").text();
 
     private final Path path;
     private final Path shared;

@@ -305,8 +305,8 @@ final class SshFarm {
                     return 1;
                 }
                 receive(script, in.readAllBytes());
-            } else if (script.contains("hostname \"$n\"")) {
-                name = word("n='?([\\w-]+)", script).orElseThrow();
+            } else if (script.contains("hostname \"$name\"")) {
+                name = word("name='?([\\w-]+)", script).orElseThrow();
             } else if (script.contains("apt-get")) {
                 if (fails(this, Fault.LACKS_PACKAGES)) {
                     err.append("E: Unable to locate package docker.io\n");
@@ -328,9 +328,9 @@ final class SshFarm {
                     return 2;
                 }
                 bundle =
-                        word("v='?([^'\\n]+)", script).orElseThrow()
+                        word("version='?([^'\\n]+)", script).orElseThrow()
                                 + " "
-                                + word("echo (\\w{64})", script).orElseThrow();
+                                + word("sha256=(\\w{64})", script).orElseThrow();
             } else if (script.contains("ln -sfn")) {
                 current = word("ln -sfn '?([^ ']+)", script).orElseThrow();
             } else if (script.startsWith("mkdir -p /") && script.contains("chown 0:0")) {

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.core.tar.TarOutput;
 import belt.operations.Progress;
 import belt.operations.access.ssh.ClusterSsh;
@@ -128,13 +129,10 @@ final class ControllerProgram {
 
     /// The program before the present one stays: it runs until its service is updated.
     private String unpacking() {
-        return """
-        set -e
-        mkdir -p %1$s; cd %1$s
-        ls -t | tail -n +2 | grep -vx %2$s | xargs -r rm -rf
-        rm -rf new; mkdir new; tar -x -f %3$s -C new; rm %3$s; touch new
-        sync; [ -d %2$s ] || mv new %2$s; rm -rf new
-        """
-                .formatted(FOLDER, digest(), ARCHIVE);
+        return ShellScript.load(ControllerProgram.class, "unpack-controller.sh")
+                .with("folder", FOLDER)
+                .with("digest", digest())
+                .with("archive", ARCHIVE)
+                .text();
     }
 }

@@ -7,6 +7,7 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -39,14 +40,9 @@ final class ControllerService {
 
     /// Its folder has the cluster's keys, so it is in memory that only the task sees. A new task gets it from the mirror.
     private static final String SCRIPT =
-            """
-            set -eu; umask 077
-            while IFS= read -r line; do export "$line"; done </run/secrets/accounts
-            export HOME=/run/belt/autoscale %s=127.0.0.1
-            mkdir -p "$HOME"; mount -t tmpfs -o mode=700 tmpfs "$HOME"; cd "$HOME"
-            exec "$0" cluster autoscale
-            """
-                    .formatted(GroupLabels.OWN_NODE);
+            ShellScript.load(ControllerService.class, "run-controller.sh")
+                    .with("own_node_variable", GroupLabels.OWN_NODE)
+                    .text();
 
     private final ClusterContext context;
     private final ControllerProgram program;

@@ -4,6 +4,7 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.step.Step;
@@ -55,12 +56,10 @@ public record AccountSteps(NodeConnection node, Actor actor) {
     private void write(Step step, String path, int mode, InputStream content)
             throws InterruptedException {
         String script =
-                """
-                umask 077
-                t=%1$s.belt-$$
-                cat >"$t" && chmod %2$04o "$t" && mv -f "$t" %1$s || { c=$?; rm -f "$t"; exit $c; }
-                """
-                        .formatted(quote(path), mode);
+                ShellScript.load(AccountSteps.class, "write-input.sh")
+                        .with("path", path)
+                        .with("mode", "%04o".formatted(mode))
+                        .text();
         require(step, node.run(actor.command(script, content).allowing(SEND)));
     }
 

@@ -1,5 +1,7 @@
 package belt.playbooks.connection;
 
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.provision.system.PackageManager;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,21 +25,9 @@ public record AnsibleFacts(
         String packageManager) {
     /// Few programs are started: it runs on all nodes at the beginning of every play.
     public static final String SCRIPT =
-            """
-            read -r h </proc/sys/kernel/hostname
-            read -r k </proc/sys/kernel/osrelease
-            read -r _ m _ </proc/meminfo
-            s=no
-            [ ! -d /run/systemd/system ] || s=yes
-            printf '%s\\n' "$h" "$(uname -m)" "$k" "$m" "$(nproc)" $s "$(
-            """
-                    + PackageManager.search()
-                    + """
-                    )"
-                    cat /etc/os-release 2>/dev/null || cat /usr/lib/os-release 2>/dev/null
-                    ! read -r v 2>/dev/null </etc/debian_version || echo "DEBIAN_VERSION=$v"
-                    echo "INTERFACES=$(cd /sys/class/net 2>/dev/null && echo *)"
-                    """;
+            PackageScripts.detectManager()
+                    .then(ShellScript.load(AnsibleFacts.class, "basic-facts.sh"))
+                    .text();
 
     /// `ID` of os-release → distribution.
     private static final Map<String, String> DISTRIBUTIONS =

@@ -2,6 +2,7 @@ package belt.playbooks.connection;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.ShellScript;
 import belt.provision.step.Step;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,24 +48,25 @@ final class ShellSteps {
 
     /// The file appears under its name only when it is complete, and is never readable for more than its mode says.
     private static String write(String path, byte[] content, int mode) {
-        int slash = path.lastIndexOf('/') + 1;
-        String fresh =
-                quote(path.substring(0, slash) + "." + path.substring(slash) + ".belt-") + "$$";
-        return """
-        umask 077
-        t=%s
-        %s >"$t" && chmod %04o "$t" && mv -f "$t" %s || { c=$?; rm -f "$t"; exit $c; }
-        """
-                .formatted(fresh, print(content), mode, quote(path));
+        boolean encoded = needsEncoding(content);
+        return ShellScript.load(ShellSteps.class, "write-content.sh")
+                .with("path", path)
+                .with("mode", "%04o".formatted(mode))
+                .with("encoded", encoded)
+                .with(
+                        "content",
+                        encoded
+                                ? Base64.getEncoder().encodeToString(content)
+                                : new String(content, StandardCharsets.US_ASCII))
+                .text();
     }
 
-    private static String print(byte[] content) {
+    private static boolean needsEncoding(byte[] content) {
         for (byte b : content) {
-            if (b <= 0) { // shells treat a zero, and some treat other bytes, in ways of their own
-                String coded = Base64.getEncoder().encodeToString(content);
-                return "printf %s " + coded + " | base64 -d";
+            if (b <= 0) { // shells alter NUL, and some alter non-ASCII bytes
+                return true;
             }
         }
-        return "printf %s " + quote(new String(content, StandardCharsets.US_ASCII));
+        return false;
     }
 }

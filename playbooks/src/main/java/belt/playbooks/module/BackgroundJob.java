@@ -1,7 +1,6 @@
 package belt.playbooks.module;
 
-import static belt.core.ShellWords.quote;
-
+import belt.core.shell.ShellScript;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.TaskEvent.Outcome;
 import belt.playbooks.task.TaskResult;
@@ -32,33 +31,27 @@ public record BackgroundJob(String id) {
         return new BackgroundJob(id);
     }
 
-    private String folder() {
-        return "d=~/.belt_async/" + id + "\n";
+    private String call(String function, String... arguments) {
+        return ShellScript.load(BackgroundJob.class, "background-job.sh")
+                .with("belt_job", id)
+                .call(function, List.of(arguments))
+                .text();
     }
 
     /// Begins a command. Its text is in no process list, and it belongs to no session that ends with belt.
     ///
     /// @param limit after which it is ended
     public String start(String command, Duration limit) {
-        return folder()
-                + "(umask 077; mkdir -p \"$d\" && cat >\"$d/input\" && printf '%s\\n' "
-                + quote(command)
-                + " >\"$d/run\") || exit\n"
-                + "setsid sh -c 'timeout \"$2\" sh \"$1/run\" <\"$1/input\" >\"$1/out\" 2>\"$1/err\"\n"
-                + "echo $? >\"$1/code\"; mv \"$1/code\" \"$1/rc\"' job \"$d\" "
-                + limit.toSeconds()
-                + " </dev/null >/dev/null 2>&1 &\n";
+        return call("start_job", command, Long.toString(limit.toSeconds()));
     }
 
     /// Prints `none`, `runs` or `ended`; after the last one ends as the job did, and prints the same.
     public String look() {
-        return folder()
-                + "if [ -f \"$d/rc\" ]; then\necho ended; cat \"$d/out\"; cat \"$d/err\" >&2; exit \"$(cat \"$d/rc\")\"\n"
-                + "elif [ -d \"$d\" ]; then echo runs; else echo none; fi";
+        return call("query_job");
     }
 
     public String remove() {
-        return folder() + "if [ -d \"$d\" ]; then rm -r \"$d\"; else echo none; fi";
+        return call("remove_job");
     }
 
     /// @param more values beside those of every job

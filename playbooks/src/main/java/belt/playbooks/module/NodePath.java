@@ -4,6 +4,7 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.FileMode;
 import belt.provision.step.Step;
@@ -16,7 +17,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// A path on a node as it is now, and the steps that bring it to what a task wants.
 ///
@@ -42,21 +42,7 @@ public record NodePath(String path, String kind, int mode, String owner, String 
     public static List<NodePath> look(List<String> paths, NodeProbe probe)
             throws InterruptedException {
         String script =
-                """
-                for p in %s; do
-                if [ -L "$p" ]; then echo "link $(umask) - $(readlink "$p")"
-                elif [ -d "$p" ]; then echo "folder $(stat -c '%%a %%U:%%G' "$p")"
-                elif [ -f "$p" ]; then s=$(sha256sum <"$p"); echo "file $(stat -c '%%a %%U:%%G' "$p") ${s%%%% *}"
-                elif [ -e "$p" ]; then echo "other $(stat -c '%%a %%U:%%G' "$p")"
-                else
-                    d=$p
-                    while [ -n "${d%%/*}" ] && [ ! -d "${d%%/*}" ]; do d=${d%%/*}; done
-                    echo "none $(umask) - $d"
-                fi
-                done
-                """
-                        .formatted(
-                                paths.stream().map(p -> quote(p)).collect(Collectors.joining(" ")));
+                ShellScript.load(NodePath.class, "inspect-paths.sh").withArguments(paths).text();
         List<String> lines = probe.look(script).lines().toList();
         if (lines.size() != paths.size()) {
             throw new BeltException.Bug("the probe of " + paths + " said " + lines);

@@ -1,18 +1,15 @@
 package belt.provision.facts;
 
 import belt.core.BeltException;
-import belt.core.ShellWords;
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Reads {@link HostFacts} by one small POSIX shell script, as root, in one round trip.
 public final class FactsReader {
@@ -60,33 +57,19 @@ public final class FactsReader {
     }
 
     static String script(Request request, String login) {
-        return "LOGIN="
-                + ShellWords.quote(login)
-                + "\nFILES="
-                + words(request.files())
-                + "\nCONTENTS="
-                + words(request.contents())
-                + "\nSYSCTLS="
-                + words(request.sysctls())
-                + "\nIMAGES="
-                + words(request.images())
-                + "\n"
-                + body();
+        return PackageScripts.detectManager()
+                .then(ShellScript.load(FactsReader.class, "facts.sh"))
+                .with("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin")
+                .with("IMAGES", words(request.images()))
+                .with("SYSCTLS", words(request.sysctls()))
+                .with("CONTENTS", words(request.contents()))
+                .with("FILES", words(request.files()))
+                .with("LOGIN", login)
+                .text();
     }
 
     /// Paths and keys have no blanks: they come from belt.
     private static String words(Collection<String> words) {
-        return ShellWords.quote(words.stream().collect(Collectors.joining(" ")));
-    }
-
-    private static String body() {
-        try (InputStream in = FactsReader.class.getResourceAsStream("facts.sh")) {
-            if (in == null) {
-                throw new BeltException.Bug("facts.sh is not on the class path");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BeltException.Bug("cannot read facts.sh", e);
-        }
+        return String.join(" ", words);
     }
 }

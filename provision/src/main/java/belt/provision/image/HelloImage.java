@@ -3,6 +3,7 @@ package belt.provision.image;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.core.tar.TarOutput;
 import belt.provision.problem.ProvisionProblem;
 import java.io.ByteArrayOutputStream;
@@ -19,22 +20,10 @@ public final class HelloImage {
     public static final String REFERENCE = "hello:latest";
 
     /// As PID 1 it must handle SIGTERM itself, or stopping it takes until the engine's time-out.
-    private static final String START =
-            """
-            #!/bin/sh
-            trap 'exit 0' TERM INT
-            busybox httpd -f -p "${PORT:-80}" -h /www &
-            wait $!
-            """;
+    private static final String START = ShellScript.load(HelloImage.class, "hello-start.sh").text();
 
     /// busybox runs it for `/` because there is no index.html.
-    private static final String PAGE =
-            """
-            #!/bin/sh
-            printf 'Content-Type: text/plain\\r\\nCache-Control: no-store\\r\\n\\r\\n'
-            echo "hello from task ${BELT_TASK_NAME:-$(busybox hostname)} on node ${BELT_NODE:-unknown}"
-            echo "container $(busybox hostname), asked by ${REMOTE_ADDR:-unknown}"
-            """;
+    private static final String PAGE = ShellScript.load(HelloImage.class, "hello-page.sh").text();
 
     private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 

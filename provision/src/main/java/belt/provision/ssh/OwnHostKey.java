@@ -2,6 +2,7 @@ package belt.provision.ssh;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.shell.ShellScript;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
 import java.time.Duration;
@@ -23,22 +24,11 @@ public final class OwnHostKey {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final String MAKE =
-            """
-            cd /etc/ssh || exit
-            if [ ! -s belt_host_key ] || [ ! -s belt_host_key.pub ]; then
-                rm -f belt_host_key belt_host_key.pub
-                ssh-keygen -q -t ed25519 -N '' -C "root@$(uname -n)" -f belt_host_key || exit
-            fi
-            cat belt_host_key.pub
-            """;
+            ShellScript.load(OwnHostKey.class, "create-host-key.sh").text();
 
     /// Open connections continue; the daemon reloads its keys.
     private static final String SHOW =
-            """
-            cd /etc/ssh && mv -f belt_host_key ssh_host_ed25519_key && mv -f belt_host_key.pub ssh_host_ed25519_key.pub || exit
-            if command -v restorecon >/dev/null; then restorecon ssh_host_ed25519_key ssh_host_ed25519_key.pub; fi
-            systemctl reload ssh 2>/dev/null || systemctl reload sshd 2>/dev/null || kill -HUP "$(cat /run/sshd.pid)"
-            """;
+            ShellScript.load(OwnHostKey.class, "activate-host-key.sh").text();
 
     private OwnHostKey() {}
 

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.Secret;
+import belt.core.shell.ShellScript;
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
@@ -30,20 +31,8 @@ public final class RemoteProcess implements AutoCloseable {
     /// Ends the process group of `$p`. sshd starts a command without a terminal in its own session, so in its own group; so
     /// does sudo in its own terminal. If the leader has ended, its number remains valid. `kill -NAME -GROUP` without `--` is
     /// the only form that dash, bash and busybox all support. A zombie counts as ended.
-    private static final String END =
-            """
-            g=$(sed 's/.*) //' /proc/$p/stat 2>/dev/null | cut -d' ' -f3)
-            g=${g:-$p}
-            [ $g -gt 1 ] || exit 0
-            kill -TERM -$g 2>/dev/null
-            i=0
-            while [ $i -lt 20 ]; do
-                case "$(sed 's/.*) //' /proc/$p/stat 2>/dev/null)" in ''|Z*) break;; esac
-                sleep 0.1; i=$((i+1))
-            done
-            kill -KILL -$g 2>/dev/null
-            exit 0
-            """;
+    private static final ShellScript END =
+            ShellScript.load(RemoteProcess.class, "end-process-group.sh");
 
     private final SshSession session;
     private final RemoteCommand command;
@@ -194,7 +183,7 @@ public final class RemoteProcess implements AutoCloseable {
                 OptionalLong pid = output.pid(1_000);
                 if (pid.isPresent()) {
                     var kill =
-                            RemoteCommand.of("p=" + pid.getAsLong() + "\n" + END)
+                            RemoteCommand.of(END.with("p", pid.getAsLong()).text())
                                     .to("end a command");
                     try (RemoteProcess killing = session.start(kill, sudo)) {
                         killing.endsAnother = true;

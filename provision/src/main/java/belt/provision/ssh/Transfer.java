@@ -2,6 +2,7 @@ package belt.provision.ssh;
 
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.core.shell.ShellScript;
 import belt.provision.ssh.connect.SshProblem;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -13,20 +14,7 @@ final class Transfer {
     private static final int MISMATCH = 66;
 
     /// A broken connection looks like the end of the input, so only the checksum shows that the file is whole.
-    private static final String RECEIVE =
-            """
-            export LC_ALL=C
-            umask 077
-            new=${to%/*}/.belt-$$
-            trap 'rm -f "$new"' EXIT
-            trap 'exit 1' HUP INT PIPE TERM
-            rm -f "$new"
-            set -C
-            cat >"$new" && got=$(sha256sum <"$new") || exit 1
-            [ "${got%% *}" = "$sum" ] || { echo "${got%% *}"; exit 66; }
-            [ ! -d "$to" ] || { echo 'Is a directory' >&2; exit 1; }
-            chmod "$mode" "$new" && mv -f "$new" "$to"
-            """;
+    private static final ShellScript RECEIVE = ShellScript.load(Transfer.class, "receive-file.sh");
 
     private final SshSession session;
     private final Upload upload;
@@ -41,12 +29,10 @@ final class Transfer {
 
     void run() throws InterruptedException {
         String script =
-                "to=%s\nmode=%04o\nsum=%s\n"
-                                .formatted(
-                                        ShellWords.quote(upload.path()),
-                                        upload.mode(),
-                                        ShellWords.quote(upload.sha256()))
-                        + RECEIVE;
+                RECEIVE.with("sum", upload.sha256())
+                        .with("mode", "%04o".formatted(upload.mode()))
+                        .with("to", upload.path())
+                        .text();
         try (InputStream in = new Content(upload.source().open())) {
             ExecResult result =
                     session.run(

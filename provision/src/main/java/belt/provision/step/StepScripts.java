@@ -3,9 +3,10 @@ package belt.provision.step;
 import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
-import belt.provision.system.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,34 +29,16 @@ public final class StepScripts {
     }
 
     static String hostname(Step.Hostname step) {
-        String name = quote(step.name());
-        String script =
-                """
-                set -e
-                n=%s
-                if [ -d /run/systemd/system ] && command -v hostnamectl >/dev/null; then
-                    hostnamectl set-hostname "$n"
-                else
-                    echo "$n" >/etc/hostname
-                    hostname "$n"
-                fi
-                """
-                        .formatted(name);
-        String hosts =
-                """
-                # rewritten in place: the file may be a mount
-                grep -v '^127\\.0\\.1\\.1[[:space:]]' /etc/hosts >/etc/.hosts.belt || :
-                echo "127.0.1.1 $n" >>/etc/.hosts.belt
-                cat /etc/.hosts.belt >/etc/hosts
-                rm /etc/.hosts.belt
-                """;
-        return step.hostsLine() ? script + hosts : script;
+        return ShellScript.load(StepScripts.class, "set-hostname.sh")
+                .with("name", step.name())
+                .with("hosts_line", step.hostsLine())
+                .text();
     }
 
     static String install(Step.InstallPackages step) {
         PackageManager manager = manager(step.manager());
         boolean debian = manager == PackageManager.APT; // elsewhere a package starts nothing
-        return Proxy.EXPORT
+        return PackageScripts.exportProxy().text()
                 + (debian && step.keepDaemonsDown() ? NO_DAEMONS : "")
                 + manager.install(step.packages());
     }
@@ -67,36 +50,14 @@ public final class StepScripts {
 
     /// Debian's packages call this script before they start a daemon. An existing one is the operator's decision.
     private static final String NO_DAEMONS =
-            """
-            set -e
-            p=/usr/sbin/policy-rc.d
-            if [ ! -e $p ]; then
-                trap 'rm -f $p' EXIT
-                printf '#!/bin/sh\\nexit 101\\n' >$p
-                chmod 755 $p
-            fi
-            """;
+            ShellScript.load(StepScripts.class, "keep-daemons-down.sh").text();
 
     static String remove(Step.RemovePackages step) {
         return manager(step.manager()).remove(step.packages());
     }
 
     /// Prints a line for each folder that takes no file, with the kernel's reason: `/opt: No space left on device`.
-    static final String WRITABLE =
-            """
-            LC_ALL=C
-            export LC_ALL
-            for d in /etc /opt /usr /var /tmp; do
-                f=$d/.belt-$$
-                why=$({ head -c 65536 /dev/zero >"$f"; } 2>&1) || {
-                    echo "$d: ${why##*: }"
-                    [ -w "$d" ] || df -P "$d" | {
-                        read -r _ && read -r from _ _ _ _ at && echo "read-only $from $at"
-                    }
-                }
-                rm -f "$f" 2>/dev/null
-            done
-            """;
+    static final String WRITABLE = ShellScript.load(StepScripts.class, "check-writable.sh").text();
 
     static String directory(Step.Directory step) {
         String p = quote(step.path());
@@ -105,50 +66,12 @@ public final class StepScripts {
 
     /// Its input has a line for each file that is copied from an installed version: {@link BundleUpdates.Update}.
     static String unpack(Step.InstallBundle step, String archive) {
-        NodeBundle bundle = step.bundle();
-        return """
-        set -e
-        v=%s
-        cd /opt/belt
-        rm -rf ".new-$v" ".old-$v"
-        trap 'rm -rf ".new-$v" '%s EXIT # also on a full disk
-        mkdir -m 755 ".new-$v"
-        tar -xzf %s -C ".new-$v" --no-same-owner
-        while read -r time mode from to digest ranges; do
-            if [ -z "$digest" ]; then
-                cp "$from" ".new-$v/$to"
-            else
-                for range in $ranges; do
-                    case $range in +*) file=.new-$v/$to.added ;; *) file=$from ;; esac
-                    range=${range#+}
-                    tail -c "+${range%%:*}" "$file" 2>/dev/null | head -c "${range#*:}"
-                done >".new-$v/$to"
-                rm ".new-$v/$to.added"
-                echo "$digest  .new-$v/$to" | sha256sum -c >/dev/null
-            fi
-            chmod "$mode" ".new-$v/$to"
-            touch -d "@$time" ".new-$v/$to" # the class cache compares it
-        done
-        if [ ! -x ".new-$v/bin/beltd" ]; then
-            echo "the archive has no bin/beltd" >&2
-            exit 1
-        fi
-        j=%s
-        [ -z "$j" ] || { rm -rf ".new-$v/runtime" && ln -s "$j" ".new-$v/runtime"; }
-        echo %s >".new-$v/.sha256"
-        [ ! -e "$v" ] || mv "$v" ".old-$v"
-        mv ".new-$v" "$v"
-        rm -rf ".old-$v" %s # what a broken transfer leaves
-        # SELinux lets systemd start only what is labelled as a program
-        ! command -v restorecon >/dev/null || restorecon -R "$v"
-        """
-                .formatted(
-                        quote(bundle.version()),
-                        quote(quote(archive)),
-                        quote(archive),
-                        quote(step.runtime()),
-                        bundle.sha256(),
-                        quote(archive + ".part"));
+        return ShellScript.load(StepScripts.class, "unpack-bundle.sh")
+                .with("version", step.bundle().version())
+                .with("archive", archive)
+                .with("runtime", step.runtime())
+                .with("sha256", step.bundle().sha256())
+                .text();
     }
 
     static String link(Step.Link step) {
@@ -174,29 +97,7 @@ public final class StepScripts {
         return script.toString();
     }
 
-    private static final String SYSCTL =
-            """
-            mkdir -p /etc/belt
-            b=/etc/belt/sysctl.before
-            r=/etc/belt/sysctl.refused
-            d=/etc/sysctl.d/90-belt.conf
-            touch $b $r
-            one() {
-                p=/proc/sys/$(echo "$1" | tr . /)
-                [ -e "$p" ] || { echo "absent $1"; return; }
-                old=$(tr '\\t' ' ' <"$p")
-                [ "$old" = "$2" ] && return
-                first=$(sed -n "s/^$1 = //p" $d 2>/dev/null) || :
-                grep -q "^$1=" $b || echo "$1=${first:-$old}" >>$b
-                if ! { echo "$2" >"$p"; } 2>/dev/null; then
-                    grep -qxF "$1=$2" $r || echo "$1=$2" >>$r
-                    echo "refused $1 $old"
-                    return
-                fi
-                new=$(tr '\\t' ' ' <"$p")
-                [ "$new" = "$2" ] || echo "differs $1 $new"
-            }
-            """;
+    private static final String SYSCTL = ShellScript.load(StepScripts.class, "sysctl.sh").text();
 
     static String service(Step.Service step) {
         String unit = quote(step.unit());
@@ -218,14 +119,10 @@ public final class StepScripts {
     }
 
     static String joinGroup(Step.JoinGroup step) {
-        String group = quote(step.group());
-        String account = quote(step.account());
-        return """
-        set -e
-        grep -q '^%1$s:' /etc/group || groupadd --system %1$s 2>/dev/null || addgroup -S %1$s
-        usermod -aG %1$s %2$s 2>/dev/null || addgroup %2$s %1$s
-        """
-                .formatted(group, account);
+        return ShellScript.load(StepScripts.class, "join-group.sh")
+                .with("group", step.group())
+                .with("account", step.account())
+                .text();
     }
 
     /// Paths near the root of the file system are never removed, whatever the plan contains.
@@ -239,12 +136,10 @@ public final class StepScripts {
     }
 
     static String load(Step.LoadImage step) {
-        return """
-        s=%s
-        docker -H unix://$s version >/dev/null 2>&1 || s=%s
-        docker -H unix://$s load -q || { e=$?; docker -H unix://$s version >&2; exit $e; }
-        """
-                .formatted(NodePaths.ENGINE_SOCKET, NodePaths.DOCKER_SOCKET);
+        return ShellScript.load(StepScripts.class, "load-image.sh")
+                .with("engine_socket", NodePaths.ENGINE_SOCKET)
+                .with("docker_socket", NodePaths.DOCKER_SOCKET)
+                .text();
     }
 
     static String mode(int mode) {

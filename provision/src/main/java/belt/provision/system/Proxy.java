@@ -19,14 +19,6 @@ public record Proxy(Map<String, Secret> variables) {
     /// Where the machine's owner may have set one. Neither sudo nor systemd can be relied on to pass it on.
     public static final String SYSTEM_FILE = "/etc/environment";
 
-    /// A line for the top of a script, which sets the variables of both files.
-    public static final String EXPORT =
-            """
-            eval "$(grep -shiE '^(export )?(https?|no)_proxy=' %s %s | tr -d "\\"'" |
-                awk -F= '{ v = substr($0, length($1) + 2); sub(/.* /, "", $1); print "export " tolower($1) "=\\047" v "\\047" }')"
-            """
-                    .formatted(SYSTEM_FILE, FILE);
-
     private static final Pattern LINE =
             Pattern.compile("(?im)^(?:export )?((?:https?|no)_proxy)=(.*)$");
 

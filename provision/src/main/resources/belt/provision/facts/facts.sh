@@ -1,6 +1,6 @@
-# Prints "key TAB value" lines. LOGIN, FILES, CONTENTS, SYSCTLS and IMAGES are set before it.
+#!/bin/sh
+# Prints "key TAB value" lines. PATH, LOGIN, FILES, CONTENTS, SYSCTLS and IMAGES are set before it.
 LC_ALL=C
-PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL PATH
 say() { printf '%s\t%s\n' "$1" "$2"; }
 yes() { "$@" >/dev/null 2>&1 && echo yes || echo no; }
@@ -22,11 +22,7 @@ say cgroups "$cg"
 name=$(cat /proc/sys/kernel/hostname)
 say hostname "$name"
 say hosts-know-name "$(yes grep -qE "^[^#]*[[:space:]]$name([[:space:]]|\$)" /etc/hosts)"
-pm=
-order='apt-get dnf yum zypper apk pacman'
-grep -qs '^ID.*suse\|^ID.*sles' /etc/os-release && order=zypper # others can be installed there, too
-for c in $order; do command -v $c >/dev/null && { pm=$c; break; }; done
-say package-manager "$pm"
+say package-manager "${manager?}"
 say memory-kb "$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo)"
 say cpus "$(nproc 2>/dev/null || grep -c ^processor /proc/cpuinfo)"
 d=/opt; [ -d $d ] || d=/
@@ -36,12 +32,12 @@ say engine-path "$e"
 [ -n "$e" ] && say engine-version "$($e --version 2>/dev/null | sed -n 's/.*version \([^,]*\),.*/\1/p')"
 run=no
 for p in $(cat /run/docker.pid 2>/dev/null); do
-    [ "$(cat /proc/$p/comm 2>/dev/null)" = dockerd ] && [ -S /run/docker.sock ] && run=yes
+    [ "$(cat /proc/"$p"/comm 2>/dev/null)" = dockerd ] && [ -S /run/docker.sock ] && run=yes
 done
 say engine-running $run
 # the arguments of the engine that runs, and those of its next start
 args=$(
-    [ $run = no ] || tr '\0' ' ' </proc/$p/cmdline
+    [ $run = no ] || tr '\0' ' ' </proc/"$p"/cmdline
     unit=$([ -n "$e" ] && systemctl show -p ExecStart -p Environment -p EnvironmentFiles docker 2>/dev/null)
     echo "$unit"
     for f in $(echo "$unit" | sed -n 's/^EnvironmentFiles*=\([^ ]*\).*/\1/p'); do sed 's/#.*//' "$f" 2>/dev/null; done
@@ -83,7 +79,7 @@ if [ -d /run/systemd/system ]; then
 elif [ -x $s ]; then
     beltd=$(yes $s status beltd)
 fi
-say beltd-running $beltd
+say beltd-running "$beltd"
 for m in /opt/belt/*/.sha256; do
     [ -f "$m" ] && [ ! -L "${m%/.sha256}" ] && v=${m%/.sha256} && say bundle "${v##*/} $(cat "$m")"
 done

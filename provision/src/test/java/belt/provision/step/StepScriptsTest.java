@@ -45,7 +45,7 @@ class StepScriptsTest {
 
         assertThat(StepScripts.install(step))
                 .contains("exit 101")
-                .contains("for n in docker.io; do");
+                .contains("install_missing no docker.io");
         assertThat(StepScripts.install(new Step.InstallPackages("apt-get", List.of("x"), false)))
                 .doesNotContain("exit 101");
     }

@@ -2,14 +2,13 @@ package belt.provision.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.provision.system.PackageManager.Also;
+import belt.core.shell.PackageScripts;
 import belt.provision.system.PackageManager.Recommended;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,24 +37,42 @@ class PackageManagerTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyScriptIsValid(PackageManager manager) throws Exception {
-        List<String> names = List.of("a", "b=1:2.*");
-        for (String script :
-                List.of(
-                        manager.install(names),
-                        manager.newest(names, Recommended.ALL),
-                        manager.upgrade(true),
-                        manager.upgrade(false),
-                        manager.refresh(),
-                        manager.removeUnneeded(),
-                        manager.remove(names, Set.of(Also.values())),
-                        manager.isInstalled(),
-                        manager.list(),
-                        manager.installedForOthers(names),
-                        manager.keep(names),
-                        PackageManager.search())) {
-            assertThat(sh("n() {\n" + script + "\n}")).isEmpty();
+    void installsAMissingProgramOnce(PackageManager manager) throws Exception {
+        program("dpkg", "");
+        program("cloud-init", "");
+        program(
+                manager.program(),
+                "cd "
+                        + folder
+                        + "; case $* in *belt-sample) echo called >>calls; cp dpkg belt-sample ;; esac");
+        String script =
+                PackageScripts.programInstaller().text()
+                        + "manager="
+                        + manager.program()
+                        + "; ensure_program belt-sample";
+        assertThat(sh(script)).isEqualTo("installing belt-sample\n");
+        assertThat(sh(script)).isEmpty();
+        assertThat(folder.resolve("calls")).hasContent("called");
+    }
+
+    @Test
+    void waitsForTheLockOfAptsLists() throws Exception {
+        for (String name : List.of("dpkg", "cloud-init", "sleep")) {
+            program(name, "");
         }
+        program(
+                "apt-get",
+                """
+                cd "${0%/*}"
+                case $* in
+                *update) echo >>tries; [ $(wc -l <tries) = 10 ] || { echo 'E: Could not get lock'; exit 100; }; touch lists ;;
+                *Lock::Timeout=600*'--allow-downgrades belt-sample') [ -e lists ] && touch installed ;;
+                esac
+                """);
+        sh(
+                PackageManager.APT.install(
+                        List.of("belt-sample"), Recommended.NONE, List.of("--allow-downgrades")));
+        assertThat(folder.resolve("installed")).exists();
     }
 
     @ParameterizedTest
@@ -63,7 +80,7 @@ class PackageManagerTest {
         "DNF, dnf, -y -q install b",
         "YUM, yum, -y -q install b",
         "ZYPPER, zypper, -n -q install --no-recommends b",
-        "APK, apk, add -q --wait 600 b"
+        "APK, apk, -q --wait 600 add b"
     })
     void installsWhatIsMissing(PackageManager manager, String program, String call)
             throws Exception {
@@ -80,8 +97,8 @@ class PackageManagerTest {
     @Test
     void aVersionOfDebianMayHaveAWildcard() throws Exception {
         program("dpkg-query", "printf 'installed=1.22.1-9\\n'");
-        String has = "has() { " + PackageManager.APT.isInstalled() + "; }\n";
-        assertThat(sh(has + "for n in x x=1.22.* x=1.22.1-9 x=1.2; do has $n && echo $n; done; :"))
-                .isEqualTo("x\nx=1.22.*\nx=1.22.1-9\n");
+        program("apt-get", "");
+        assertThat(sh(PackageManager.APT.query(List.of("x", "x=1.22.*", "x=1.22.1-9", "x=1.2"))))
+                .isEqualTo("x\nx=1.22.*\nx=1.22.1-9\n,\n");
     }
 }

@@ -1,6 +1,7 @@
 package belt.agent.backup;
 
 import belt.agent.task.TaskWork;
+import belt.core.shell.PackageScripts;
 import belt.model.StagedCopy;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
@@ -47,7 +48,8 @@ record BackupTask(
         }
         BackupPlan plan = leader().plan();
         log("using repository " + settings.repository());
-        programs.run("sh", "-c", Programs.source("install-restic.sh")).require("installing restic");
+        programs.run("sh", "-c", PackageScripts.ensureProgram("restic").text())
+                .require("installing restic");
         var restic =
                 new Restic(
                         programs.with(environment(programs.scratch())),

@@ -1,6 +1,7 @@
 package belt.agent.backup;
 
 import belt.core.Deadline;
+import belt.core.shell.ShellScript;
 import belt.linux.ProcessId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -156,16 +156,12 @@ record Programs(
 
     /// Prepares a script of this package to run in a new session.
     ProcessBuilder script(String name, List<String> arguments) throws IOException {
-        var builder = new ProcessBuilder("setsid", "sh", "-c", source(name), name);
+        var builder =
+                new ProcessBuilder(
+                        "setsid", "sh", "-c", ShellScript.load(Programs.class, name).text(), name);
         builder.command().addAll(arguments);
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder;
-    }
-
-    static String source(String script) throws IOException {
-        try (InputStream in = Objects.requireNonNull(Programs.class.getResourceAsStream(script))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

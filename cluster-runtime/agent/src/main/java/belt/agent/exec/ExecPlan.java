@@ -4,7 +4,7 @@ import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
-import belt.core.ShellWords;
+import belt.core.shell.ShellScript;
 import belt.linux.CgroupLimits;
 import belt.linux.NetNamespace;
 import belt.model.ContainerSpec;
@@ -115,109 +115,52 @@ final class ExecPlan {
     /// @param groups the control group's folder in each hierarchy
     /// @param network its network namespace; null = the node's
     String runScript(Path folder, List<Path> groups, @Nullable NetNamespace network) {
-        var text = new StringBuilder("PATH=").append(PATH).append('\n');
-        text.append("cd /\n");
-        // beltd is shielded from the OOM killer, which its children inherit
-        text.append("echo 0 2>/dev/null > /proc/$$/oom_score_adj\n");
-        for (Path group : groups) {
-            text.append("echo $$ > ")
-                    .append(ShellWords.quote(group.resolve("cgroup.procs").toString()))
-                    .append(" || exit 125\n");
-        }
-        return text.append("read -r stat < /proc/$$/stat\n")
-                .append("read -r boot < /proc/sys/kernel/random/boot_id\n")
-                .append("set -- $stat\n")
-                .append(note(folder, ExecFolder.PID, "\"$1 ${22} $boot\""))
-                .append("exec ")
-                .append(
-                        network == null
-                                ? ""
-                                : "nsenter --net="
-                                        + ShellWords.quote(network.file().toString())
-                                        + " ")
-                .append("unshare --mount --uts --ipc --pid --fork --kill-child --mount-proc ")
-                .append("sh ")
-                .append(ShellWords.quote(folder.resolve(ExecFolder.INIT).toString()))
-                .append('\n')
-                .toString();
+        return ShellScript.load(ExecPlan.class, "run-task.sh")
+                .with("PATH", PATH)
+                .with("belt_pid_file", folder.resolve(ExecFolder.PID).toString())
+                .with("belt_init", folder.resolve(ExecFolder.INIT).toString())
+                .with("belt_network", network == null ? "" : network.file().toString())
+                .withArguments(groups.stream().map(Path::toString).toList())
+                .text();
     }
 
     /// @param files the folder of its secrets and configs; null if it has none
     /// @param ownNetwork whether it uses the name servers of {@link ExecFolder#RESOLVER}
     String initScript(Path folder, @Nullable Path files, boolean ownNetwork) {
         String hostname = spec.hostname().isEmpty() ? work.node().hostname() : spec.hostname();
-        return "echo "
-                + ShellWords.quote(hostname)
-                + " > /proc/sys/kernel/hostname\n"
-                // the new /proc is writable where the host's was mounted read-only
-                + "mount --bind /proc/sys /proc/sys && mount -o remount,bind,ro /proc/sys\n"
-                + (ownNetwork ? resolver(folder) : "")
-                + (files == null ? "" : mounts(folder, files))
-                + "sh "
-                + ShellWords.quote(folder.resolve(ExecFolder.PROGRAM).toString())
-                + "\ncode=$?\n"
-                + note(folder, ExecFolder.EXIT, "$code")
-                + "exit $code\n";
+        return ShellScript.load(ExecPlan.class, "init-task.sh")
+                .with("belt_hostname", hostname)
+                .with(
+                        "belt_resolver",
+                        ownNetwork ? folder.resolve(ExecFolder.RESOLVER).toString() : "")
+                .with("belt_program", folder.resolve(ExecFolder.PROGRAM).toString())
+                .with("belt_exit_file", folder.resolve(ExecFolder.EXIT).toString())
+                .withArguments(files == null ? List.of() : mounts(files))
+                .text();
     }
 
-    /// Visible to this process only.
-    private static String resolver(Path folder) {
-        return "[ -e /etc/resolv.conf ] || : > /etc/resolv.conf\nmount --bind "
-                + ShellWords.quote(folder.resolve(ExecFolder.RESOLVER).toString())
-                + " /etc/resolv.conf"
-                + orEnd(folder);
-    }
-
-    private static String orEnd(Path folder) {
-        return " || {\n" + note(folder, ExecFolder.EXIT, "125") + "exit 125\n}\n";
-    }
-
-    private String mounts(Path folder, Path files) {
-        String text = mount(files, FILES);
+    /// Pairs of source and target. The mounts are visible only to the task.
+    private List<String> mounts(Path files) {
+        var pairs = new ArrayList<>(List.of(files.toString(), FILES));
         boolean usual =
                 spec.secrets().stream()
                         .anyMatch(each ->
                                 FileKind.SECRET.path(each.target()).startsWith(SECRETS + "/"));
         if (usual) {
-            text += " && " + mount(files.resolve(SECRETS.substring(1)), SECRETS);
+            pairs.addAll(List.of(files.resolve(SECRETS.substring(1)).toString(), SECRETS));
         }
-        return text + orEnd(folder);
-    }
-
-    /// Visible to this process only; the node sees just the empty folder.
-    private static String mount(Path from, String to) {
-        return "mkdir -p %2$s && mount --bind %1$s %2$s && mount -o remount,bind,ro %2$s"
-                .formatted(ShellWords.quote(from.toString()), to);
+        return pairs;
     }
 
     String programScript(Path folder) {
-        var text = new StringBuilder();
-        text.append("cd ").append(ShellWords.quote(folder())).append(" || exit 126\n");
-        text.append("set -- ").append(ShellWords.join(arguments())).append('\n');
-        if (!spec.user().isEmpty()) {
-            String[] names = spec.user().split(":", 2);
-            text.append("u=").append(ShellWords.quote(names[0])).append('\n');
-            text.append("g=").append(ShellWords.quote(names.length > 1 ? names[1] : ""));
-            text.append(
-                    """
-
-                    if id "$u" >/dev/null 2>&1; then
-                      set -- setpriv --reuid "$u" --regid "${g:-$(id -g "$u")}" --init-groups -- "$@"
-                    else
-                      set -- setpriv --reuid "$u" --regid "${g:-$u}" --clear-groups -- "$@"
-                    fi
-                    """);
-        }
-        // beltd may have been started with ignored signals, which children inherit
-        text.append(
-                "env --default-signal true 2>/dev/null && set -- env --default-signal \"$@\"\n");
-        text.append(note(folder, ExecFolder.CHILD, "$$"));
-        return text.append("unset u g\nexec \"$@\"\n").toString();
-    }
-
-    /// Writes a small file atomically.
-    private static String note(Path folder, String name, String value) {
-        String file = ShellWords.quote(folder.resolve(name).toString());
-        return "echo " + value + " > " + file + ".new && mv " + file + ".new " + file + "\n";
+        String[] names = spec.user().split(":", 2);
+        return ShellScript.load(ExecPlan.class, "start-program.sh")
+                .with("belt_directory", folder())
+                .with("belt_switch_user", !spec.user().isEmpty())
+                .with("belt_user", names[0])
+                .with("belt_group", names.length > 1 ? names[1] : "")
+                .with("belt_pid_file", folder.resolve(ExecFolder.CHILD).toString())
+                .withArguments(arguments())
+                .text();
     }
 }

@@ -2,6 +2,8 @@ package belt.control.https;
 
 import belt.control.constraint.Constraints;
 import belt.core.Constraint;
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.model.ContainerSpec;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
@@ -47,28 +49,10 @@ final class ProxySpec {
     /// For downloads and WebSockets that are open at a change.
     private static final Duration GRACE = Duration.ofMinutes(5);
 
-    /// The trap lets an installation end although the task is replaced. The package's own daemon is not wanted.
     private static final String SCRIPT =
-            """
-            trap 'exit 0' USR1
-            has() { command -v "$1" >/dev/null; }
-            install() {
-                if has apt-get; then
-                    export DEBIAN_FRONTEND=noninteractive
-                    get() { apt-get -qy -o DPkg::Lock::Timeout=240 -o Dpkg::Use-Pty=0 --no-install-recommends "$@"; }
-                    dpkg --configure -a
-                    get install haproxy || { get update; get install haproxy; }
-                elif has zypper; then zypper -nq install haproxy
-                elif has dnf; then dnf -qy install haproxy
-                elif has yum; then yum -qy install haproxy
-                elif has apk; then apk add -qU haproxy
-                elif has pacman; then pacman -S --noconfirm --needed haproxy
-                fi && { systemctl disable --now haproxy || update-rc.d haproxy disable; } >/dev/null 2>&1
-            }
-            (flock 9; has haproxy || { echo 'installing haproxy'; install; }) 9>/run/belt-proxy.lock
-            has haproxy || { echo 'haproxy is not on this node, and could not be installed' >&2; exit 1; }
-            exec haproxy -db -f "$BELT_FILES/haproxy.cfg"
-            """;
+            PackageScripts.programInstaller()
+                    .then(ShellScript.load(ProxySpec.class, "run-proxy.sh"))
+                    .text();
 
     private static final UpdateConfig AT_ONCE =
             new UpdateConfig(
@@ -107,7 +91,7 @@ final class ProxySpec {
         var task =
                 new TaskSpec(
                         TaskRuntime.EXEC,
-                        process(config.thumbprint(), secrets, configs),
+                        process(SCRIPT, config.thumbprint(), secrets, configs),
                         Resources.NONE,
                         Resources.NONE,
                         RestartPolicy.DEFAULT,
@@ -126,11 +110,14 @@ final class ProxySpec {
     }
 
     private static ContainerSpec process(
-            String thumbprint, List<FileReference> secrets, List<FileReference> configs) {
+            String script,
+            String thumbprint,
+            List<FileReference> secrets,
+            List<FileReference> configs) {
         return new ContainerSpec(
                 "",
                 Map.of(ContainerSpec.AWAIT_PORT, "80", THUMBPRINT, thumbprint),
-                List.of("sh", "-c", SCRIPT),
+                List.of("sh", "-c", script),
                 List.of(),
                 "",
                 List.of(),
@@ -192,7 +179,7 @@ final class ProxySpec {
     static boolean isMet(ServiceSpec wanted, ServiceSpec stored) {
         return wanted.labels().equals(stored.labels())
                 && Objects.equals(wanted.endpoint(), stored.endpoint())
-                && wanted.task().container().equals(stored.task().container())
+                && runsSameProxy(wanted.task().container(), stored.task().container())
                 && wanted.task().placement().equals(stored.task().placement())
                 && wanted.task()
                         .networks()
@@ -200,6 +187,19 @@ final class ProxySpec {
                                 stored.task().networks().stream()
                                         .filter(each -> !each.isImplied())
                                         .toList());
+    }
+
+    /// Versions of belt differ in how the script installs HAProxy, which is no reason to restart it. The current script is stored with the
+    /// next change of routes or certificates.
+    private static boolean runsSameProxy(ContainerSpec wanted, ContainerSpec stored) {
+        String script = stored.command().isEmpty() ? "" : stored.command().getLast();
+        return script.strip().endsWith(SCRIPT.lines().toList().getLast())
+                && stored.equals(
+                        process(
+                                script,
+                                wanted.labels().getOrDefault(THUMBPRINT, ""),
+                                wanted.secrets(),
+                                wanted.configs()));
     }
 
     static Optional<Service> find(View view) {

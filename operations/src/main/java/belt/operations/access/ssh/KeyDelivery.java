@@ -2,6 +2,7 @@ package belt.operations.access.ssh;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.shell.ShellScript;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.provider.Machine;
@@ -22,19 +23,7 @@ import java.util.stream.Collectors;
 public record KeyDelivery(ClusterContext context) {
     /// Reads the new lines from its input. `$1` is the mark. The file is replaced by a rename, so a full disk locks nobody out.
     private static final String SCRIPT =
-            """
-            set -eu
-            umask 077
-            mkdir -p "$HOME/.ssh"
-            touch "$HOME/.ssh/authorized_keys"
-            file=$(readlink -f "$HOME/.ssh/authorized_keys")
-            trap 'rm -f "$file.belt"' EXIT
-            grep -v -F -e "$1" "$file" >"$file.belt" || [ $? = 1 ]
-            cat >>"$file.belt"
-            sync "$file.belt" 2>/dev/null || true
-            mv -f "$file.belt" "$file"
-            ! command -v restorecon >/dev/null || restorecon "$file" || true
-            """;
+            ShellScript.load(KeyDelivery.class, "write-authorized-keys.sh").text();
 
     /// Gives machines the present keys and takes the others from them.
     ///

@@ -1,6 +1,7 @@
 package belt.operations.access.transfer;
 
 import belt.core.BeltException;
+import belt.core.shell.ShellScript;
 import belt.operations.access.ssh.OutputCapture;
 import belt.operations.workspace.cluster.MachineProblem;
 import belt.provision.ssh.ExecResult;
@@ -30,34 +31,7 @@ public final class RemoteEnd implements End {
     /// `$1` the path, `$2` the source's name, `$3` its rights, `$4` its size. An existing file keeps its owner and its rights. Where no new
     /// file can take its place, in a folder that the account may not write, it is overwritten.
     private static final String WRITE_FILE =
-            """
-            export LC_ALL=C
-            to=$1
-            [ -d "$to" ] && to=$to/$2
-            [ -L "$to" ] && to=$(readlink -f "$to")
-            if [ -e "$to" ] && [ ! -f "$to" ]; then exec cat >"$to"; fi
-            case $to in
-            */*) new=${to%/*}/.${to##*/}.belt-$$ ;;
-            *) new=.$to.belt-$$ ;;
-            esac
-            mode=$3
-            if [ -e "$to" ]; then mode=$(stat -c %a "$to"); fi
-            umask 077
-            trap 'rm -f "$new"' EXIT
-            trap 'exit 1' HUP INT TERM
-            if ! { true >"$new" && { [ ! -e "$to" ] || chown "$(stat -c %u:%g "$to")" "$new"; }; } 2>/dev/null; then
-                rm -f "$new"
-                cat >"$to" && { [ "$(stat -c %a "$to")" = "$mode" ] || chmod "$mode" "$to"; }
-                exit
-            fi
-            cat >"$new" || exit
-            size=$(wc -c <"$new")
-            if [ "$4" -gt 0 ] && [ "$size" -ne "$4" ]; then
-                echo "$((size)) of $4 bytes arrived" >&2
-                exit 1
-            fi
-            chmod "$mode" "$new" && mv -f "$new" "$to"
-            """;
+            ShellScript.load(RemoteEnd.class, "write-file.sh").text();
 
     private static final String WRITE_FOLDER =
             "export LC_ALL=C; to=$1; [ -d \"$to\" ] && to=$to/$2; mkdir -p \"$to\" && tar -C \"$to\" -xf -";

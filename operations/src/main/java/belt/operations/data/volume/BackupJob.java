@@ -6,19 +6,14 @@ import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.model.backup.BackupSettings;
-import belt.provision.system.PackageManager;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The scheduled job that backs a volume up. As a service it has a schedule, secrets, a log and a place on the volume's node, where beltd does
 /// the work.
@@ -83,24 +78,9 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
     }
 
     private static String script(String name) {
-        try (InputStream script =
-                Objects.requireNonNull(BackupJob.class.getResourceAsStream(name))) {
-            return installation() + new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BeltException.Bug("cannot read " + name, e);
-        }
-    }
-
-    /// A volume may get to any node, so restic comes with the first run there.
-    private static String installation() {
-        return "command -v restic >/dev/null || (\necho 'installing restic'\ncase $(\n"
-                + PackageManager.search()
-                + ") in\n"
-                + Stream.of(PackageManager.values())
-                        .map(each ->
-                                each.program() + ")\n" + each.install(List.of("restic")) + "\n;;\n")
-                        .collect(Collectors.joining())
-                + "esac\n)\n";
+        return PackageScripts.ensureProgram("restic")
+                .then(ShellScript.load(BackupJob.class, name))
+                .text();
     }
 
     /// The name of the secret with the repository's password; empty for other services.

@@ -5,13 +5,13 @@ import belt.client.NodeSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
+import belt.core.shell.PackageScripts;
 import belt.model.LocalVolume;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
-import belt.provision.system.PackageManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,22 +92,19 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
         if (session.run(RemoteCommand.of("command -v rsync").root()).ok()) {
             return;
         }
-        PackageManager packages =
-                PackageManager.find(
-                                session.run(RemoteCommand.of(PackageManager.search()).root())
-                                        .stdout()
-                                        .strip())
-                        .orElseThrow(() ->
-                                new BeltException.Refused(
-                                                VolumeProblem.CANNOT_MOVE,
-                                                "a move needs rsync on "
-                                                        + name()
-                                                        + ", which has no known package manager")
-                                        .withRemedy("belt ssh " + name()));
+        String hasManager = PackageScripts.detectManager().text() + "[ -n \"$manager\" ]";
+        if (!session.run(RemoteCommand.of(hasManager).root()).ok()) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            "a move needs rsync on "
+                                    + name()
+                                    + ", which has no known package manager")
+                    .withRemedy("belt ssh " + name());
+        }
         context.out().say("installing rsync on " + name());
         session.require(
                 "install rsync",
-                RemoteCommand.of(packages.install(List.of("rsync")))
+                RemoteCommand.of(PackageScripts.ensureProgram("rsync").text())
                         .root()
                         .allowing(Duration.ofMinutes(15)));
     }

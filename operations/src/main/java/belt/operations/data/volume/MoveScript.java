@@ -1,14 +1,9 @@
 package belt.operations.data.volume;
 
-import belt.core.BeltException;
-import belt.core.ShellWords;
+import belt.core.shell.ShellScript;
 import belt.provision.ssh.RemoteCommand;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /// The shell scripts that a move runs on the nodes. Each documents its arguments.
 enum MoveScript {
@@ -32,14 +27,7 @@ enum MoveScript {
     }
 
     String text(List<String> arguments) {
-        try (InputStream in =
-                Objects.requireNonNull(MoveScript.class.getResourceAsStream(file), file)) {
-            return "export LC_ALL=C PATH=\"$PATH:/usr/sbin:/sbin\"\nset -- "
-                    + ShellWords.join(arguments)
-                    + "\n"
-                    + new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BeltException.Bug("cannot read " + file, e);
-        }
+        return "export LC_ALL=C PATH=\"$PATH:/usr/sbin:/sbin\"\n"
+                + ShellScript.load(MoveScript.class, file).withArguments(arguments).text();
     }
 }

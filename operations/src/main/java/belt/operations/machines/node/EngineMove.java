@@ -1,5 +1,6 @@
 package belt.operations.machines.node;
 
+import belt.core.shell.ShellScript;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -24,12 +25,7 @@ public final class EngineMove {
 
     /// Changes the file named by `$1`.
     public static final String EDIT =
-            """
-            cp -p "$1" "$1.before-belt" && sed -i -E \
-                -e 's#[[:space:]](-H|--host)[[:space:]=]*tcp://[^[:space:]]+##g' \
-                -e 's#[[:space:]]--tls(cacert|cert|key)[[:space:]=]+[^[:space:]]+##g' \
-                -e 's#[[:space:]]--tls(verify)?(=[^[:space:]]+)?([[:space:]]|$)#\\3#g' "$1"
-            """;
+            ShellScript.load(EngineMove.class, "remove-engine-addresses.sh").text();
 
     private static final String RESTART = "systemctl daemon-reload && systemctl restart docker";
 

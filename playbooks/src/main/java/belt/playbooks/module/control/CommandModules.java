@@ -3,6 +3,7 @@ package belt.playbooks.module.control;
 import static belt.core.ShellWords.quote;
 
 import belt.core.ShellWords;
+import belt.core.shell.ShellScript;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
@@ -25,17 +26,7 @@ public final class CommandModules {
 
     /// Writes its input to the program `$t`, in the first folder that is not mounted `noexec`.
     private static final String RECEIVE_PROGRAM =
-            """
-            t=
-            trap 'rm -f "$t"' EXIT
-            for d in "${TMPDIR:-/tmp}" "$HOME" /var/tmp /var/lib; do
-                new=$(mktemp "$d/.belt.XXXXXX" 2>/dev/null) || continue
-                rm -f "$t"
-                t=$new
-                chmod 700 "$t" && [ -x "$t" ] && break
-            done
-            cat >"${t:?no folder takes a temporary file}" || exit
-            """;
+            ShellScript.load(CommandModules.class, "receive-program.sh").text();
 
     private CommandModules() {}
 

@@ -2,6 +2,7 @@ package belt.playbooks.module.control;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.ShellScript;
 import belt.playbooks.connection.AnsibleFacts;
 import belt.playbooks.connection.DetailedFacts;
 import belt.playbooks.module.ModulePlan;
@@ -97,14 +98,7 @@ public final class FactModules {
     }
 
     public static ModulePlan services(NodeProbe probe) throws InterruptedException {
-        String printed =
-                probe.look(
-                        """
-                        [ -d /run/systemd/system ] || exit 0
-                        systemctl list-units --no-pager --no-legend --plain --type service --all
-                        echo ,
-                        systemctl list-unit-files --no-pager --no-legend --type service
-                        """);
+        String printed = probe.look(ShellScript.load(FactModules.class, "list-services.sh").text());
         Map<String, @Nullable Object> services = new LinkedHashMap<>();
         boolean files = false;
         for (String line : printed.lines().toList()) {
@@ -141,19 +135,7 @@ public final class FactModules {
 
     /// Under each name the list of its installed versions.
     public static ModulePlan packages(NodeProbe probe) throws InterruptedException {
-        String printed =
-                probe.look(
-                        """
-                        if command -v dpkg-query >/dev/null; then
-                            dpkg-query -W -f 'apt ${Package} ${Version} - ${Architecture} ${db:Status-Status}\\n' | sed -n 's/ installed$//p'
-                        elif command -v rpm >/dev/null; then
-                            rpm -qa --qf 'rpm %{NAME} %{VERSION} %{RELEASE} %{ARCH}\\n'
-                        elif command -v apk >/dev/null; then
-                            apk list -I 2>/dev/null | sed -nE 's/^(.+)-([^-]+-r[0-9]+) ([^ ]+) .*/apk \\1 \\2 - \\3/p'
-                        elif command -v pacman >/dev/null; then
-                            pacman -Q | sed 's/^/pacman /; s/$/ - -/'
-                        fi
-                        """);
+        String printed = probe.look(ShellScript.load(FactModules.class, "list-packages.sh").text());
         Map<String, @Nullable Object> packages = new LinkedHashMap<>();
         for (String line : printed.lines().toList()) {
             String[] words = line.split(" ");

@@ -40,8 +40,11 @@ final class CurlConfig {
 
     /// The start of a command for a shell that has `printf` built in.
     String command() {
-        return lines.isEmpty()
-                ? "curl"
-                : "printf '%s\\n' " + quote(String.join("\n", lines)) + " | curl -K -";
+        return lines.isEmpty() ? "curl" : "printf '%s\\n' " + quote(text()) + " | curl -K -";
+    }
+
+    /// The input for `curl -K -`.
+    String text() {
+        return String.join("\n", lines);
     }
 }

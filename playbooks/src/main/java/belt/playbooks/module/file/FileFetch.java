@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.RandomId;
+import belt.core.shell.ShellScript;
 import belt.playbooks.connection.Actor;
 import belt.playbooks.connection.NodeConnection;
 import belt.playbooks.module.ModulePlan;
@@ -37,19 +38,13 @@ public record FileFetch(Arguments args, String node) {
     private static final Duration LIMIT = Duration.ofHours(1);
 
     /// Prints a word for what cannot be read, or `file` and the checksum.
-    private static final String QUERY_SCRIPT =
-            """
-            p=%s
-            if [ -d "$p" ]; then echo folder
-            elif [ ! -e "$p" ]; then echo none
-            elif [ ! -r "$p" ]; then echo closed
-            else echo "file $(sha1sum <"$p" | cut -d' ' -f1)"; fi
-            """;
+    private static final ShellScript QUERY_SCRIPT =
+            ShellScript.load(FileFetch.class, "query-file.sh");
 
     public ModulePlan plan(NodeProbe probe) throws InterruptedException {
         String source = args.path("src");
         Path to = destination(source);
-        String there = probe.look(QUERY_SCRIPT.formatted(quote(source)));
+        String there = probe.look(QUERY_SCRIPT.with("path", source).text());
         if (!there.startsWith("file ")) {
             String message = refusal(source, there);
             return args.flag("fail_on_missing").orElse(true)
@@ -160,7 +155,7 @@ public record FileFetch(Arguments args, String node) {
     /// The content in base64, as Ansible registers it.
     public ModulePlan slurp(NodeProbe probe) throws InterruptedException {
         String source = args.path("src");
-        String there = probe.look(QUERY_SCRIPT.formatted(quote(source)));
+        String there = probe.look(QUERY_SCRIPT.with("path", source).text());
         if (!there.startsWith("file ")) {
             return new ModulePlan.Failure(refusal(source, there));
         }

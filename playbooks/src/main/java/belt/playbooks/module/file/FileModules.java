@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.FileFailure;
 import belt.core.Sha256;
 import belt.core.TextFile;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
@@ -241,15 +242,11 @@ public record FileModules(SearchPath searched) {
         String owner =
                 args.find("owner").orElse("") + args.find("group").map(g -> ":" + g).orElse("");
         String script =
-                """
-                set -e
-                p=%s owner=%s mode=%s changed=no
-                [ -d "$p" ] || { mkdir -p "$p"; changed=yes; }
-                if [ -n "$owner" ] && [ -n "$(chown -R -h -c "$owner" "$p")" ]; then changed=yes; fi
-                if [ -n "$mode" ] && [ -n "$(chmod -R -c "$mode" "$p")" ]; then changed=yes; fi
-                echo "changed=$changed"
-                """
-                        .formatted(quote(path), quote(owner), quote(args.find("mode").orElse("")));
+                ShellScript.load(FileModules.class, "set-tree-permissions.sh")
+                        .with("path", path)
+                        .with("owner", owner)
+                        .with("mode", args.find("mode").orElse(""))
+                        .text();
         return new ModulePlan.Work(
                 "set the rights of everything in " + path, script, Optional.empty());
     }
@@ -286,20 +283,11 @@ public record FileModules(SearchPath searched) {
         boolean folder = args.choice("state", "file").equals("directory");
         String base = args.find("path").orElse("/tmp");
         String script =
-                """
-                set -e
-                u=$(tr -dc a-z0-9 </dev/urandom | head -c 10)
-                p=%s$u%s
-                umask 077
-                set -C
-                %s "$p"
-                echo "path=$p"
-                echo changed=yes
-                """
-                        .formatted(
-                                quote(base + "/" + args.find("prefix").orElse("ansible.")),
-                                quote(args.find("suffix").orElse("")),
-                                folder ? "mkdir" : ": >");
+                ShellScript.load(FileModules.class, "create-temporary.sh")
+                        .with("prefix", base + "/" + args.find("prefix").orElse("ansible."))
+                        .with("suffix", args.find("suffix").orElse(""))
+                        .with("directory", folder)
+                        .text();
         return new ModulePlan.Work(
                 "make a temporary " + (folder ? "folder" : "file") + " in " + base,
                 script,
@@ -310,21 +298,12 @@ public record FileModules(SearchPath searched) {
     public static ModulePlan stat(Arguments args, NodeProbe probe) throws InterruptedException {
         String path = args.path("path");
         boolean follow = args.flag("follow").orElse(false);
-        String sum =
-                args.flag("get_checksum").orElse(true)
-                        ? "[ -f \"$p\" ] && sha1sum <\"$p\" | cut -d' ' -f1 || echo"
-                        : "echo";
         String script =
-                """
-                    p=%s
-                    [ -e "$p" ] || [ -L "$p" ] || exit 0
-                    stat %s-c '%%a %%s %%u %%g %%U %%G %%X %%Y %%Z %%i %%h %%F' "$p"
-                    %s
-                    readlink "$p" || echo
-                    readlink -f "$p" || echo
-                for t in r w x; do [ -$t "$p" ] && printf $t || printf -; done
-                """
-                        .formatted(quote(path), follow ? "-L " : "", sum);
+                ShellScript.load(FileModules.class, "stat.sh")
+                        .with("path", path)
+                        .with("checksum", args.flag("get_checksum").orElse(true))
+                        .withArguments(follow ? List.of("-L") : List.of())
+                        .text();
         List<String> lines = probe.look(script).lines().toList();
         return new ModulePlan.Values(
                 Map.of(

@@ -2,6 +2,7 @@ package belt.playbooks.module.file;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
@@ -74,25 +75,17 @@ public record FindModule(Arguments args) {
                 throw args.wrong("paths", "has '" + path + "', an absolute path is needed");
             }
         }
-        String paths =
+        List<String> paths =
                 args.list("paths").stream()
                         .distinct()
-                        .map(path -> quote(path.length() > 1 ? path.replaceFirst("/+$", "") : path))
-                        .collect(Collectors.joining(" "));
-        int depth = args.number("depth", 0);
-        String deepest =
-                !args.flag("recurse").orElse(false)
-                        ? " -maxdepth 1"
-                        : depth > 0 ? " -maxdepth " + depth : "";
-        return """
-        date +%%s
-        for p in %s; do
-        if [ -d "$p" ]; then
-        find %s"$p/" -mindepth 1%s -exec stat -c '%%a %%s %%u %%g %%U %%G %%X %%Y %%Z %%i %%h %%F %%n' {} + 2>/dev/null
-        else echo "!$p"; fi
-        done
-        """
-                .formatted(paths, args.flag("follow").orElse(false) ? "-L " : "", deepest);
+                        .map(path -> path.length() > 1 ? path.replaceFirst("/+$", "") : path)
+                        .toList();
+        int depth = args.flag("recurse").orElse(false) ? args.number("depth", 0) : 1;
+        return ShellScript.load(FindModule.class, "find.sh")
+                .with("follow", args.flag("follow").orElse(false) ? "yes" : "")
+                .with("depth", depth > 0 ? Integer.toString(depth) : "")
+                .withArguments(paths)
+                .text();
     }
 
     private Predicate<Map<String, @Nullable Object>> wanted(long now) {

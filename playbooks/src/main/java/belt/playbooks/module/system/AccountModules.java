@@ -3,6 +3,7 @@ package belt.playbooks.module.system;
 import static belt.core.ShellWords.quote;
 
 import belt.core.Secret;
+import belt.core.shell.ShellScript;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
@@ -84,32 +85,20 @@ public final class AccountModules {
         }
         String name = name(args);
         String type = args.find("ssh_key_type").orElse("rsa");
-        String find =
-                "h=$(getent passwd %s | cut -d: -f6); f=%s; case $f in /*) ;; *) f=$h/$f ;; esac\n"
-                        .formatted(
-                                name, quote(args.find("ssh_key_file").orElse(".ssh/id_" + type)));
-        if (probe.look(find + "[ -n \"$h\" ] && [ -e \"$f\" ] && echo y").equals("y")) {
+        ShellScript find =
+                ShellScript.load(AccountModules.class, "locate-key.sh")
+                        .with("account", name)
+                        .with("key_file", args.find("ssh_key_file").orElse(".ssh/id_" + type));
+        if (probe.look(find.text() + "[ -n \"$h\" ] && [ -e \"$f\" ] && echo y").equals("y")) {
             return List.of();
         }
         String make =
-                """
-                set -e
-                %s
-                d=$(dirname "$f")
-                [ -d "$d" ] || install -d -m 700 -o %s -g "$(id -gn %s)" "$d"
-                ssh-keygen -q -N '' -t %s%s -C %s -f "$f"
-                chown %s: "$f" "$f.pub"
-                """
-                        .formatted(
-                                find,
-                                name,
-                                name,
-                                quote(type),
-                                option(" -b ", args.find("ssh_key_bits")),
-                                args.find("ssh_key_comment")
-                                        .map(text -> quote(text))
-                                        .orElse("\"ansible-generated on $(hostname)\""),
-                                name);
+                find.then(
+                                ShellScript.load(AccountModules.class, "generate-key.sh")
+                                        .with("type", type)
+                                        .with("bits", args.find("ssh_key_bits").orElse("")))
+                        .withArguments(args.find("ssh_key_comment").stream().toList())
+                        .text();
         return List.of(new Step.Exec("make a key for " + name, make, SHORT));
     }
 

@@ -2,6 +2,8 @@ package belt.playbooks.module.system;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
@@ -125,7 +127,12 @@ public record AptRepository(Arguments args) {
                                         + "\n"));
         return new Step.Exec(
                 "read the package lists anew",
-                "(\n" + PackageManager.APT.refresh() + "\n) && exit\nc=$?\n" + back + "exit $c",
+                PackageScripts.functions()
+                        .then(
+                                ShellScript.load(AptRepository.class, "refresh-or-undo.sh")
+                                        .with("undo", back.toString()))
+                        .with("manager", PackageManager.APT.program())
+                        .text(),
                 LIMIT);
     }
 }

@@ -2,6 +2,7 @@ package belt.playbooks.module.system;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.ShellScript;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
@@ -40,15 +41,7 @@ public final class HostModules {
             return ModulePlan.NOTHING;
         }
         String script =
-                """
-                z=%s
-                [ -f "/usr/share/zoneinfo/$z" ] || { echo "the node has no time zone $z: install tzdata" >&2; exit 1; }
-                if [ ! -d /run/systemd/system ] || ! timedatectl set-timezone "$z" 2>/dev/null; then
-                    ln -sfn "/usr/share/zoneinfo/$z" /etc/localtime
-                fi
-                [ ! -f /etc/timezone ] || echo "$z" >/etc/timezone
-                """
-                        .formatted(name);
+                ShellScript.load(HostModules.class, "set-timezone.sh").with("zone", name).text();
         return new ModulePlan.Steps(
                 List.of(new Step.Exec("set the time zone to " + name, script, SHORT)));
     }
@@ -62,14 +55,10 @@ public final class HostModules {
         String file = "/etc/modules-load.d/" + name + ".conf";
         List<String> now =
                 probe.look(
-                                """
-                                n=%s
-                                if grep -q "^$(echo "$n" | tr - _) " /proc/modules ||
-                                    grep -q "/$n\\.ko" "/lib/modules/$(uname -r)/modules.builtin" 2>/dev/null
-                                then echo loaded; else echo no; fi
-                                [ -e %s ] && echo kept || echo no
-                                """
-                                        .formatted(name, file))
+                                ShellScript.load(HostModules.class, "query-module.sh")
+                                        .with("file", file)
+                                        .with("module", name)
+                                        .text())
                         .lines()
                         .toList();
         var steps = new ArrayList<Step>();

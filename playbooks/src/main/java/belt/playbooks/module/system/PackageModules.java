@@ -1,8 +1,8 @@
 package belt.playbooks.module.system;
 
-import static belt.core.ShellWords.quote;
-
 import belt.core.BeltException;
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The modules for packages: `package`, and one for each package manager.
 public record PackageModules(Arguments args, PackageManager manager) {
@@ -47,7 +46,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         if (state.equals("latest")) {
             return work(
                     "install the newest " + String.join(", ", names),
-                    refresh() + withOptions(manager.newest(names, recommended())));
+                    refresh() + manager.newest(names, recommended(), options()));
         }
         boolean present = state.equals("present") || state.equals("installed");
         Found found = look(names, probe);
@@ -84,7 +83,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         steps.add(
                 new Step.Exec(
                         "install " + String.join(", ", names),
-                        withOptions(manager.install(names, recommended())),
+                        manager.install(names, recommended(), options()),
                         LIMIT));
         return steps;
     }
@@ -109,7 +108,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         if (all || !upgrade.matches("no|false")) {
             return work(
                     "upgrade all packages",
-                    refresh() + manager.upgrade(upgrade.matches("full|dist")) + options());
+                    refresh() + manager.upgrade(upgrade.matches("full|dist"), options()));
         }
         if (args.flag("autoremove").orElse(false)) {
             return work("remove packages that nothing needs", refresh() + manager.removeUnneeded());
@@ -133,18 +132,10 @@ public record PackageModules(Arguments args, PackageManager manager) {
     static ModulePlan compared(String summary, String command, String script) {
         return new ModulePlan.Work(
                 summary,
-                """
-                look() { %s; }
-                before=$(look)
-                (
-                set -e
-                %s
-                ) >&2
-                code=$?
-                [ $code = 0 ] || exit $code
-                if [ "$before" = "$(look)" ]; then echo changed=no; else echo changed=yes; fi
-                """
-                        .formatted(command, script),
+                ShellScript.load(PackageModules.class, "report-change.sh")
+                        .with("query", command)
+                        .with("action", script)
+                        .text(),
                 Optional.empty());
     }
 
@@ -154,14 +145,14 @@ public record PackageModules(Arguments args, PackageManager manager) {
         if (!args.flag("update_cache").orElse(valid > 0)) {
             return "";
         }
-        String refresh = manager.refresh() + "\n";
         return valid == 0
-                ? refresh
-                : "if [ $(($(date +%s) - $(stat -c %Y /var/lib/apt/lists))) -gt "
-                        + valid
-                        + " ]; then\n"
-                        + refresh
-                        + "fi\n";
+                ? manager.refresh()
+                : PackageScripts.functions()
+                        .with("manager", manager.program())
+                        .then(
+                                ShellScript.load(PackageModules.class, "refresh-old-lists.sh")
+                                        .with("valid_seconds", valid))
+                        .text();
     }
 
     private Recommended recommended() {
@@ -174,23 +165,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
     }
 
     private Found look(List<String> names, NodeProbe probe) throws InterruptedException {
-        String list = names.stream().map(name -> quote(name)).collect(Collectors.joining(" "));
-        List<String> lines =
-                probe.look(
-                                """
-                                command -v %s >/dev/null || { echo '!'; exit; }
-                                has() { %s; }
-                                for n in %s; do ! has "$n" || echo "$n"; done
-                                echo ,
-                                %s
-                                """
-                                        .formatted(
-                                                manager.program(),
-                                                manager.isInstalled(),
-                                                list,
-                                                manager.installedForOthers(names)))
-                        .lines()
-                        .toList();
+        List<String> lines = probe.look(manager.query(names)).lines().toList();
         int end = lines.indexOf(",");
         if (end < 0) {
             throw new BeltException.OperationFailed(
@@ -215,14 +190,8 @@ public record PackageModules(Arguments args, PackageManager manager) {
                 });
     }
 
-    /// The scripts of a manager have the packages as their arguments, behind the verb.
-    private String withOptions(String script) {
-        return script.replace("install \"$@\"", "install" + options() + " \"$@\"")
-                .replace("upgrade \"$@\"", "upgrade" + options() + " \"$@\"");
-    }
-
-    /// With a blank before each. dnf and yum need none to install an older version that is named.
-    private String options() {
+    /// dnf and yum need none to install an older version that is named.
+    private List<String> options() {
         var options = new ArrayList<String>();
         if (manager == PackageManager.APT) {
             args.find("default_release")
@@ -239,7 +208,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
             }
             flag(options, "disable_gpg_check", "--nogpgcheck");
         }
-        return options.stream().map(option -> " " + quote(option)).collect(Collectors.joining());
+        return options;
     }
 
     private void flag(List<String> options, String key, String option) {

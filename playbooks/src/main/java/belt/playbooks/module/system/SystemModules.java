@@ -3,6 +3,7 @@ package belt.playbooks.module.system;
 import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
@@ -120,14 +121,9 @@ public final class SystemModules {
         String u = quote(unit);
         String now =
                 probe.look(
-                        """
-                        [ -d /run/systemd/system ] || { echo none; exit; }
-                        systemctl is-active %1$s
-                        s=$(systemctl is-enabled %1$s 2>/dev/null) &&
-                            case $s in indirect | alias) s=disabled ;; *) s=enabled ;; esac
-                        echo "$s"
-                        """
-                                .formatted(u));
+                        ShellScript.load(SystemModules.class, "query-unit.sh")
+                                .with("unit", unit)
+                                .text());
         if (now.equals("none")) {
             throw new BeltException.OperationFailed(
                     PlaybookProblem.TASK_FAILED,

@@ -2,6 +2,7 @@ package belt.playbooks.module.system;
 
 import static belt.core.ShellWords.quote;
 
+import belt.core.shell.ShellScript;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.task.Arguments;
 import java.util.ArrayList;
@@ -41,21 +42,14 @@ public record UfwModule(Arguments args) {
         args.find("logging").ifPresent(level -> commands.add("logging " + level));
         boolean always = state.filter(word -> word.matches("reloaded|reset")).isPresent();
         String script =
-                """
-                command -v ufw >/dev/null || { echo 'the node has no ufw: install it with package' >&2; exit 1; }
-                export LC_ALL=C
-                look() { ufw status verbose; cat /etc/ufw/user.rules /etc/ufw/user6.rules 2>/dev/null; }
-                before=$(look)
-                {
-                %s
-                } >&2 || exit
-                if [ %s = no ] && [ "$before" = "$(look)" ]; then echo changed=no; else echo changed=yes; fi
-                """
-                        .formatted(
+                ShellScript.load(UfwModule.class, "ufw.sh")
+                        .with(
+                                "commands",
                                 commands.stream()
                                         .map(command -> "ufw " + command)
-                                        .collect(Collectors.joining(" &&\n")),
-                                always ? "yes" : "no");
+                                        .collect(Collectors.joining(" && ")))
+                        .with("always_changed", always)
+                        .text();
         return new ModulePlan.Work(
                 "run ufw " + String.join(", ufw ", commands), script, Optional.empty());
     }

@@ -1,11 +1,9 @@
 package belt.provider.local;
 
 import belt.core.BeltException;
+import belt.core.shell.ShellScript;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,21 +67,16 @@ public enum DebianImage {
     private Command installation() {
         var words =
                 new ArrayList<>(
-                        List.of("sh", "-c", readScript(), script, cache().toString(), suite));
+                        List.of(
+                                "sh",
+                                "-c",
+                                ShellScript.load(DebianImage.class, script).text(),
+                                script,
+                                cache().toString(),
+                                suite));
         if (this == DEBIAN_13) {
             words.addAll(BasePackages.of(MachineRecord.Init.SYSTEMD));
         }
         return Command.of(words);
-    }
-
-    private String readScript() {
-        try (InputStream in = DebianImage.class.getResourceAsStream(script)) {
-            if (in == null) {
-                throw new BeltException.Bug(script + " is not in the jar");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new BeltException.Bug(script + " cannot be read from the jar", e);
-        }
     }
 }

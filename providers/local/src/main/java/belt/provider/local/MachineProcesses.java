@@ -2,6 +2,7 @@ package belt.provider.local;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.shell.ShellScript;
 import belt.linux.CgroupLayout;
 import belt.linux.Command;
 import belt.linux.ControlGroup;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -193,12 +193,10 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
 
     private void placeScripts() {
         for (String script : new String[] {"launch.sh", "network.sh", "machine.sh"}) {
-            try (var from = MachineProcesses.class.getResourceAsStream(script)) {
-                if (from == null) {
-                    throw new BeltException.Bug(script + " is not in the jar");
-                }
-                Files.copy(
-                        from, disk.folder().resolve(script), StandardCopyOption.REPLACE_EXISTING);
+            try {
+                Path file = disk.folder().resolve(script);
+                Files.deleteIfExists(file); // a running shell may still be reading it
+                Files.writeString(file, ShellScript.load(MachineProcesses.class, script).text());
             } catch (IOException e) {
                 throw new BeltException.OperationFailed(
                         LocalProblem.FILE_SYSTEM,

@@ -1,6 +1,7 @@
 package belt.provider.local;
 
 import belt.core.BeltException;
+import belt.core.shell.ShellScript;
 import belt.linux.Capabilities;
 import belt.linux.Capabilities.Right;
 import belt.linux.CgroupLayout;
@@ -35,13 +36,7 @@ record Preflight(Path host) {
     private static final Right[] RIGHTS = {Right.SYS_ADMIN, Right.NET_ADMIN, Right.MKNOD};
 
     /// Run in its own namespaces, which end with it.
-    private static final String TRIAL =
-            """
-            ip link add t0 type bridge || echo bridge
-            ip link add t1 type veth peer name t2 || echo veth
-            mount -t tmpfs none /tmp && mkdir /tmp/l /tmp/u /tmp/w /tmp/m
-            mount -t overlay none -o lowerdir=/tmp/l,upperdir=/tmp/u,workdir=/tmp/w /tmp/m || echo overlay
-            """;
+    private static final String TRIAL = ShellScript.load(Preflight.class, "probe-kernel.sh").text();
 
     List<Missing> check() throws InterruptedException {
         var missing = new ArrayList<Missing>();

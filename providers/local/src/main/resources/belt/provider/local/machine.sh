@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2086 # $environment is a list of assignments
 # The first process of a machine: mounts its root, leaves the host's, and execs tini or systemd.
 set -eu
 mount --make-rprivate /

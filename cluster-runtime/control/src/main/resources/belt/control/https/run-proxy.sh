@@ -1,0 +1,11 @@
+#!/bin/sh
+# Runs HAProxy, installing it if needed. Running proxies are replaced only if the last line changes.
+trap 'exit 0' USR1 # lets an installation finish when the task is replaced
+(
+    flock 9
+    if ! command -v haproxy >/dev/null && ensure_program haproxy; then
+        { systemctl disable --now haproxy || update-rc.d haproxy disable; } >/dev/null 2>&1
+    fi
+) 9>/run/belt-proxy.lock
+command -v haproxy >/dev/null || { echo 'haproxy is not on this node, and could not be installed' >&2; exit 1; }
+exec haproxy -db -f "$BELT_FILES/haproxy.cfg"

@@ -1,0 +1,15 @@
+#!/bin/sh
+# Upgrades the engine's packages; exits with 9 if none is newer. Follows inspect-packages.sh.
+# shellcheck disable=SC2086 # package lists are split into words
+: "${manager?}" "${engine?}" "${parts?}" "${release?}"
+set -e
+[ -n "$engine" ] || { echo "no package of docker is installed" >&2; exit 1; }
+before=$(installed $parts)
+case $manager in
+    apt-get) finish_interrupted; refresh_lists; run_manager install --only-upgrade $parts ;;
+    zypper) run_manager update $parts ;;
+    dnf | yum) run_manager $release upgrade $parts ;;
+    apk) run_manager upgrade -U $parts ;;
+    pacman) echo "Arch upgrades all packages together: belt node upgrade --system" >&2; exit 1 ;;
+esac
+[ "$before" != "$(installed $parts)" ] || exit 9

@@ -1,0 +1,35 @@
+#!/bin/sh
+# Installs a node bundle. Standard input lists the files to copy or patch from an installed version.
+: "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
+set -e
+cd /opt/belt
+rm -rf ".new-$version" ".old-$version"
+trap 'rm -rf ".new-$version" "$archive"' EXIT # also on a full disk
+mkdir -m 755 ".new-$version"
+tar -xzf "$archive" -C ".new-$version" --no-same-owner
+while read -r time mode from to digest ranges; do
+    if [ -z "$digest" ]; then
+        cp "$from" ".new-$version/$to"
+    else
+        for range in $ranges; do
+            case $range in +*) file=.new-$version/$to.added ;; *) file=$from ;; esac
+            range=${range#+}
+            tail -c "+${range%:*}" "$file" 2>/dev/null | head -c "${range#*:}"
+        done >".new-$version/$to"
+        rm ".new-$version/$to.added"
+        echo "$digest  .new-$version/$to" | sha256sum -c >/dev/null
+    fi
+    chmod "$mode" ".new-$version/$to"
+    touch -d "@$time" ".new-$version/$to" # the class cache compares it
+done
+if [ ! -x ".new-$version/bin/beltd" ]; then
+    echo "the archive has no bin/beltd" >&2
+    exit 1
+fi
+[ -z "$runtime" ] || { rm -rf ".new-$version/runtime" && ln -s "$runtime" ".new-$version/runtime"; }
+echo "$sha256" >".new-$version/.sha256"
+[ ! -e "$version" ] || mv "$version" ".old-$version"
+mv ".new-$version" "$version"
+rm -rf ".old-$version" "$archive.part" # what a broken transfer leaves
+# SELinux lets systemd start only what is labelled as a program
+! command -v restorecon >/dev/null || restorecon -R "$version"
