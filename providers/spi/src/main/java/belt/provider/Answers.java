@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Responses common to several providers.
@@ -55,5 +56,33 @@ public final class Answers {
                                 + (left.size() == 1 ? " machine " : " machines ")
                                 + where)
                 .withDetail(String.join(", ", left.stream().limit(SHOWN).toList()) + more);
+    }
+
+    /// The machines for which an operation succeeded.
+    public static List<Machine> succeeded(List<Outcome<Machine>> outcomes) {
+        return outcomes.stream()
+                .flatMap(each ->
+                        each instanceof Outcome.Done<Machine>(_, var machine)
+                                ? Stream.of(machine)
+                                : Stream.empty())
+                .toList();
+    }
+
+    /// The outcomes of an operation in their order, replaced by those of a follow-up operation where there are any.
+    public static List<Outcome<Machine>> updated(
+            List<Outcome<Machine>> first, List<Outcome<Machine>> followUp) {
+        var byName = new HashMap<String, Outcome<Machine>>();
+        followUp.forEach(each -> byName.put(each.node(), each));
+        return first.stream().map(each -> byName.getOrDefault(each.node(), each)).toList();
+    }
+
+    /// The failure of a call that may have taken effect.
+    public static BeltException outcomeUnknown(String cloud, String call, BeltException cause) {
+        return new BeltException.Unreachable(
+                        ProviderProblem.OUTCOME_UNKNOWN,
+                        "it is not known whether " + cloud + " did " + call,
+                        cause)
+                .withDetail(
+                        cause.getMessage() + cause.detail().map(each -> ": " + each).orElse(""));
     }
 }

@@ -5,6 +5,8 @@ import belt.core.FileFailure;
 import belt.core.Nearest;
 import belt.core.TextFile;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -21,6 +23,15 @@ import java.util.Optional;
 public record ProviderOptions(String provider, Map<String, String> values) {
     /// The key of the option that names a file with user data, for providers that have one.
     public static final String USER_DATA = "userdata";
+
+    public static final ProviderOption CA_BUNDLE =
+            ProviderOption.of("ca-bundle", "file with the certificate authorities to trust there")
+                    .env("SSL_CERT_FILE");
+
+    public static final ProviderOption ADMIN_CIDR =
+            ProviderOption.of(
+                    "admin-cidr",
+                    "who may reach SSH and the API of a new cluster; found out where empty");
 
     public ProviderOptions {
         values = Map.copyOf(values);
@@ -177,5 +188,21 @@ public record ProviderOptions(String provider, Map<String, String> values) {
                         known.isEmpty()
                                 ? "it has none"
                                 : hint.isEmpty() ? "it has " + String.join(", ", known) : hint);
+    }
+
+    /// An HTTP or HTTPS URL without credentials.
+    ///
+    /// @param example shown if the value is invalid
+    public URI url(String key, URI example) {
+        try {
+            URI uri = new URI(get(key, ""));
+            boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+            if (web && uri.getHost() != null && uri.getUserInfo() == null) {
+                return uri;
+            }
+        } catch (URISyntaxException _) {
+            // reported below
+        }
+        throw bad(key, "it is an http or https URL: " + example);
     }
 }

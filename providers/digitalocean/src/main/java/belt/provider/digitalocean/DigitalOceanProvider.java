@@ -5,14 +5,14 @@ import belt.core.Secret;
 import belt.provider.Account;
 import belt.provider.Answers;
 import belt.provider.Batch;
-import belt.provider.ClusterRules;
+import belt.provider.CloudProvider;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
 import belt.provider.ImageOffer;
 import belt.provider.Machine;
-import belt.provider.MachineProvider;
+import belt.provider.MachineActions;
 import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
@@ -25,7 +25,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// DigitalOcean as a machine provider. Holds no state except connections and the vendor's lists.
-final class DigitalOceanProvider implements MachineProvider {
+final class DigitalOceanProvider extends CloudProvider {
     private static final Logger LOG = LoggerFactory.getLogger(DigitalOceanProvider.class);
     private static final String GPU = "gpu-";
 
@@ -139,20 +138,10 @@ final class DigitalOceanProvider implements MachineProvider {
         return planner.sites(request);
     }
 
-    /// Uploads the cluster's key if it is missing: once for all batches. A cluster that has neither machines nor
-    /// firewall gets its firewall; one with machines is left unchanged: which of them are managers is unknown.
+    /// Uploads the cluster's key if it is missing: once for all batches.
     @Override
     public CreatePlan prepare(CreatePlan plan) throws InterruptedException {
-        if (!plan.batches().isEmpty()
-                && !firewall.exists()
-                && list(Selection.cluster()).isEmpty()) {
-            firewall.apply(
-                    firewall.plan(
-                            ClusterRules.of(
-                                    settings.adminCidrs(),
-                                    List.of(settings.sshPort()),
-                                    List.of())));
-        }
+        createFirstFirewall(plan, settings.adminCidrs(), settings.sshPort());
         var fingerprints = new HashMap<String, String>();
         for (Batch batch : plan.batches()) {
             String line = batch.spec().sshPublicKey();
@@ -219,41 +208,13 @@ final class DigitalOceanProvider implements MachineProvider {
     }
 
     @Override
-    public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
-        return power.delete(machines);
+    protected MachineActions actions() {
+        return power;
     }
 
     @Override
-    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
-        return power.start(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
-        return power.stop(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
-        return power.kill(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> restart(Collection<Machine> machines)
-            throws InterruptedException {
-        return power.restart(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
-            throws InterruptedException {
-        return power.resize(machines, size.text());
-    }
-
-    @Override
-    public List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
-            throws InterruptedException {
-        return power.label(machines, labels);
+    protected boolean hasFirewall() throws InterruptedException {
+        return firewall.exists();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package belt.provider.digitalocean;
 
 import belt.core.BeltException;
+import belt.provider.Answers;
 import belt.provider.Batch;
 import belt.provider.Machine;
 import belt.provider.MachineNetwork;
@@ -150,10 +151,12 @@ final class Droplets {
             boolean never =
                     cause != null && Failures.neverSent(cause)
                             || e.code() == ProviderProblem.RATE_LIMITED;
-            throw never ? e : Failures.unknown("the creation of " + names(batch), e);
+            throw never
+                    ? e
+                    : Answers.outcomeUnknown("DigitalOcean", "the creation of " + names(batch), e);
         } catch (BeltException.OperationFailed e) {
             throw e.code() == DigitalOceanProblem.ANSWER
-                    ? Failures.unknown("the creation of " + names(batch), e)
+                    ? Answers.outcomeUnknown("DigitalOcean", "the creation of " + names(batch), e)
                     : e;
         } catch (BeltException.InvalidInput e) {
             throw refused(batch, e);

@@ -59,16 +59,6 @@ final class Failures {
                 .withDetail(why);
     }
 
-    /// A call that may have taken effect.
-    static BeltException unknown(String call, BeltException cause) {
-        return new BeltException.Unreachable(
-                        ProviderProblem.OUTCOME_UNKNOWN,
-                        "it is not known whether DigitalOcean did " + call,
-                        cause)
-                .withDetail(
-                        cause.getMessage() + cause.detail().map(each -> ": " + each).orElse(""));
-    }
-
     /// Whether a failed call never reached the server.
     static boolean neverSent(Throwable cause) {
         return cause instanceof ConnectException

@@ -3,8 +3,11 @@ package belt.provider.digitalocean;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.provider.Answers;
 import belt.provider.Labels;
 import belt.provider.Machine;
+import belt.provider.MachineActions;
+import belt.provider.MachineSize;
 import belt.provider.MachineState;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /// Deletes, starts, stops, restarts and resizes droplets, each by its id, after checking its tags. The check is one
 /// listing per cluster and page, not a call per machine.
-final class Power {
+final class Power implements MachineActions {
     private static final Logger LOG = LoggerFactory.getLogger(Power.class);
 
     /// Ids are not found for a few seconds after a create.
@@ -58,7 +61,8 @@ final class Power {
         void on(Droplets.Droplet droplet) throws InterruptedException;
     }
 
-    List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
         if (machines.isEmpty()) {
             return List.of();
         }
@@ -77,30 +81,27 @@ final class Power {
                 .toList();
     }
 
-    List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
         return act(machines, each -> each.state() != MachineState.ACTIVE, "power_on", null);
     }
 
     /// A clean shutdown. If the guest does not react, the action ends without effect, and the power is cut.
-    List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
         List<Outcome<Machine>> asked =
                 act(machines, each -> each.state() != MachineState.STOPPED, "shutdown", null);
         settle(machines);
         Map<String, Droplets.Droplet> now = known(machines);
         List<Machine> deaf =
-                asked.stream()
-                        .filter(Outcome.Done.class::isInstance)
-                        .map(outcome -> ((Outcome.Done<Machine>) outcome).value())
+                Answers.succeeded(asked).stream()
                         .filter(machine -> isActive(now.get(machine.id())))
                         .toList();
         if (deaf.isEmpty()) {
             return asked;
         }
         LOG.info("{} droplets did not react to the shutdown: cutting their power", deaf.size());
-        var ends = new HashMap<String, Outcome<Machine>>();
-        asked.forEach(outcome -> ends.put(outcome.node(), outcome));
-        kill(deaf).forEach(outcome -> ends.put(outcome.node(), outcome));
-        return asked.stream().map(outcome -> ends.getOrDefault(outcome.node(), outcome)).toList();
+        return Answers.updated(asked, kill(deaf));
     }
 
     private static boolean isActive(Droplets.@Nullable Droplet droplet) {
@@ -108,30 +109,30 @@ final class Power {
     }
 
     /// Without a shutdown by the guest.
-    List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
         return act(machines, each -> each.state() != MachineState.STOPPED, "power_off", null);
     }
 
-    List<Outcome<Machine>> restart(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> restart(Collection<Machine> machines)
+            throws InterruptedException {
         return act(machines, _ -> true, "reboot", null);
     }
 
     /// Processors and memory; the disk stays unchanged, so that the machine can be shrunk again.
-    List<Outcome<Machine>> resize(Collection<Machine> machines, String size)
+    @Override
+    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
-        return act(machines, each -> !each.size().equals(size), "resize", size);
+        return act(machines, each -> !each.size().equals(size.text()), "resize", size.text());
     }
 
     /// Adds tags, and removes those with other values of the same keys.
-    List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
+    @Override
+    public List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
             throws InterruptedException {
         List<Outcome<Machine>> found = each(machines, known(machines), false, _ -> {});
-        var ours = new ArrayList<Machine>();
-        for (Outcome<Machine> each : found) {
-            if (each instanceof Outcome.Done<Machine>(_, var machine)) {
-                ours.add(machine);
-            }
-        }
+        List<Machine> ours = Answers.succeeded(found);
         for (Map.Entry<String, String> label : labels.entrySet()) {
             droplets.mark(
                     Tags.label(label.getKey(), label.getValue()),

@@ -3,7 +3,6 @@ package belt.provider.digitalocean;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +55,7 @@ record Settings(
                     ProviderOption.of("api-url", "where the API is, for compatible clouds")
                             .env("DIGITALOCEAN_API_URL")
                             .usually(VENDOR.toString()),
-                    ProviderOption.of(
-                                    "ca-bundle",
-                                    "file with the certificate authorities to trust there")
-                            .env("SSL_CERT_FILE"),
+                    ProviderOptions.CA_BUNDLE,
                     option("region", "region").usually("nyc3"),
                     option("size", "size where none is given").usually("s-1vcpu-1gb"),
                     option("image", "image: its slug, its id, or the name of one of your own")
@@ -75,9 +71,7 @@ record Settings(
                     option("private-networking", "accepted; every machine is in a VPC today"),
                     option("backups", "backups by DigitalOcean, which cost extra"),
                     option("monitoring", "DigitalOcean's agent for graphs"),
-                    ProviderOption.of(
-                            "admin-cidr",
-                            "who may reach SSH and the API of a new cluster; found out where empty"),
+                    ProviderOptions.ADMIN_CIDR,
                     option(ProviderOptions.USER_DATA, "file with a cloud-init document"),
                     option("tags", "more tags: one,two"));
 
@@ -90,7 +84,7 @@ record Settings(
     static Settings read(ProviderOptions options) {
         options.has("private-networking");
         return new Settings(
-                api(options),
+                options.url("api-url", VENDOR),
                 options.get("ca-bundle", ""),
                 options.get("region", ""),
                 options.get("size", ""),
@@ -106,20 +100,6 @@ record Settings(
                 options.words("admin-cidr"),
                 options.userData().orElse(""),
                 tags(options));
-    }
-
-    private static URI api(ProviderOptions options) {
-        String text = options.get("api-url", "");
-        try {
-            URI uri = new URI(text);
-            boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-            if (web && uri.getHost() != null && uri.getUserInfo() == null) {
-                return uri;
-            }
-        } catch (URISyntaxException _) {
-            // reported below
-        }
-        throw options.bad("api-url", "it is an http or https URL: https://api.digitalocean.com");
     }
 
     private static List<String> tags(ProviderOptions options) {

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
+import belt.provider.Answers;
 import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
 import belt.provider.net.Authorities;
@@ -198,7 +199,7 @@ final class Api implements AutoCloseable {
                 failure = Failures.of(call, answer.statusCode(), error);
                 boolean broken = failure.code() == ProviderProblem.UNAVAILABLE;
                 if (broken && !repeatable && answer.statusCode() != 503) {
-                    throw Failures.unknown(call, failure);
+                    throw Answers.outcomeUnknown("Hetzner", call, failure);
                 }
                 if (!broken && !PASSING.contains(error.text("code"))) {
                     throw failure;
@@ -216,7 +217,7 @@ final class Api implements AutoCloseable {
                     throw failure;
                 }
                 if (!repeatable) {
-                    throw Failures.unknown(call, failure);
+                    throw Answers.outcomeUnknown("Hetzner", call, failure);
                 }
             }
             if (tries == TRIES) {

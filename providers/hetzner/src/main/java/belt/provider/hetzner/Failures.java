@@ -45,14 +45,4 @@ final class Failures {
                 };
         return error.has("message") ? failure.withDetail(error.text("message")) : failure;
     }
-
-    /// A call that may have taken effect.
-    static BeltException unknown(String call, BeltException cause) {
-        return new BeltException.Unreachable(
-                        ProviderProblem.OUTCOME_UNKNOWN,
-                        "it is not known whether Hetzner did " + call,
-                        cause)
-                .withDetail(
-                        cause.getMessage() + cause.detail().map(each -> ": " + each).orElse(""));
-    }
 }

@@ -6,15 +6,14 @@ import belt.core.Secret;
 import belt.provider.Account;
 import belt.provider.Answers;
 import belt.provider.Batch;
-import belt.provider.ClusterRules;
+import belt.provider.CloudProvider;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
 import belt.provider.ImageOffer;
-import belt.provider.Labels;
 import belt.provider.Machine;
-import belt.provider.MachineProvider;
+import belt.provider.MachineActions;
 import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
@@ -25,13 +24,12 @@ import belt.provider.SizeOffer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Hetzner Cloud as a machine provider. Holds no state except connections and the vendor's lists.
-final class HetznerProvider implements MachineProvider {
+final class HetznerProvider extends CloudProvider {
     private final ProviderType type;
     private final Settings settings;
     private final Names names;
@@ -103,15 +101,9 @@ final class HetznerProvider implements MachineProvider {
         return planner.sites(request);
     }
 
-    /// A cluster with machines and without a firewall is left so: which of them are managers is unknown.
     @Override
     public CreatePlan prepare(CreatePlan plan) throws InterruptedException {
-        if (!plan.batches().isEmpty()
-                && !firewalls.exist()
-                && list(Selection.cluster()).isEmpty()) {
-            firewalls.apply(
-                    firewalls.plan(ClusterRules.of(settings.adminCidrs(), List.of(22), List.of())));
-        }
+        createFirstFirewall(plan, settings.adminCidrs(), 22);
         return planner.prepare(plan);
     }
 
@@ -135,44 +127,13 @@ final class HetznerProvider implements MachineProvider {
     }
 
     @Override
-    public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
-        return actions.delete(machines);
+    protected MachineActions actions() {
+        return actions;
     }
 
     @Override
-    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
-        return actions.start(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
-        return actions.stop(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
-        return actions.kill(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> restart(Collection<Machine> machines)
-            throws InterruptedException {
-        return actions.restart(machines);
-    }
-
-    @Override
-    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
-            throws InterruptedException {
-        return actions.resize(machines, size.text());
-    }
-
-    @Override
-    public List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
-            throws InterruptedException {
-        Map<String, String> encoded = Names.encode(labels);
-        return actions.relabel(machines, all -> all.putAll(encoded)).stream()
-                .map(each -> Labels.added(each, labels))
-                .toList();
+    protected boolean hasFirewall() throws InterruptedException {
+        return firewalls.exist();
     }
 
     @Override

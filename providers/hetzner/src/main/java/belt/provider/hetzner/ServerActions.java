@@ -4,7 +4,11 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
+import belt.provider.Answers;
+import belt.provider.Labels;
 import belt.provider.Machine;
+import belt.provider.MachineActions;
+import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
 import java.time.Duration;
@@ -20,11 +24,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What is done to existing servers. Each is checked to be its record's cluster's first, and they are watched by listings where that takes
 /// fewer calls than asking for each.
-record ServerActions(ProviderContext context, Api api, Servers servers) {
+record ServerActions(ProviderContext context, Api api, Servers servers) implements MachineActions {
     private static final Duration POLL = Duration.ofSeconds(3);
 
     /// A guest may ignore the signal to shut down.
@@ -171,11 +174,13 @@ record ServerActions(ProviderContext context, Api api, Servers servers) {
         return List.copyOf(outcomes.values());
     }
 
-    List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
         return each(machines, true, server -> api.delete("/servers/" + server.id()));
     }
 
-    List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
         return await(
                 each(machines, false, unless("running", "poweron")),
                 is("running"),
@@ -183,7 +188,8 @@ record ServerActions(ProviderContext context, Api api, Servers servers) {
                 context.timeout());
     }
 
-    List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
         return await(
                 each(machines, false, unless("off", "poweroff")),
                 is("off"),
@@ -192,7 +198,8 @@ record ServerActions(ProviderContext context, Api api, Servers servers) {
     }
 
     /// Cuts the power of those that do not shut down.
-    List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
         List<Outcome<Machine>> asked =
                 await(
                         each(machines, false, unless("off", "shutdown")),
@@ -206,30 +213,23 @@ record ServerActions(ProviderContext context, Api api, Servers servers) {
                                         && problem.code() == HetznerProblem.ACTION_FAILED)
                         .map(Outcome::node)
                         .collect(Collectors.toSet());
-        var killed = new HashMap<String, Outcome<Machine>>();
-        kill(machines.stream().filter(each -> deaf.contains(each.name())).toList())
-                .forEach(each -> killed.put(each.node(), each));
-        return asked.stream().map(each -> killed.getOrDefault(each.node(), each)).toList();
+        return Answers.updated(
+                asked, kill(machines.stream().filter(each -> deaf.contains(each.name())).toList()));
     }
 
     /// Hetzner's reboot only sends a signal, and its end cannot be seen.
-    List<Outcome<Machine>> restart(Collection<Machine> machines) throws InterruptedException {
+    @Override
+    public List<Outcome<Machine>> restart(Collection<Machine> machines)
+            throws InterruptedException {
         List<Outcome<Machine>> stopped = stop(machines);
-        var started = new HashMap<String, Outcome<Machine>>();
-        start(
-                        stopped.stream()
-                                .flatMap(each ->
-                                        each instanceof Outcome.Done<Machine>(_, var machine)
-                                                ? Stream.of(machine)
-                                                : Stream.empty())
-                                .toList())
-                .forEach(each -> started.put(each.node(), each));
-        return stopped.stream().map(each -> started.getOrDefault(each.node(), each)).toList();
+        return Answers.updated(stopped, start(Answers.succeeded(stopped)));
     }
 
     /// The disk keeps its size, so that the way back stays open.
-    List<Outcome<Machine>> resize(Collection<Machine> machines, String type)
+    @Override
+    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
+        String type = size.text();
         Predicate<Item> fits = server -> server.object("server_type").text("name").equals(type);
         return await(
                 each(
@@ -260,5 +260,14 @@ record ServerActions(ProviderContext context, Api api, Servers servers) {
                     change.accept(labels);
                     api.call("PUT", "/servers/" + server.id(), Map.of("labels", labels));
                 });
+    }
+
+    @Override
+    public List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
+            throws InterruptedException {
+        Map<String, String> encoded = Names.encode(labels);
+        return relabel(machines, all -> all.putAll(encoded)).stream()
+                .map(each -> Labels.added(each, labels))
+                .toList();
     }
 }

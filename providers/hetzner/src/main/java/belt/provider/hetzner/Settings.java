@@ -4,9 +4,7 @@ import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
-import java.util.Set;
 
 /// The parsed options. Token and endpoint have the variables of Hetzner's own tools.
 ///
@@ -34,10 +32,7 @@ record Settings(
                     ProviderOption.of("api-url", "where the API is")
                             .env("HCLOUD_ENDPOINT")
                             .usually(VENDOR.toString()),
-                    ProviderOption.of(
-                                    "ca-bundle",
-                                    "file with the certificate authorities to trust there")
-                            .env("SSL_CERT_FILE"),
+                    ProviderOptions.CA_BUNDLE,
                     ProviderOption.of("region", "location").usually("fsn1"),
                     ProviderOption.of("size", "server type where none is given").usually("cx23"),
                     ProviderOption.of("image", "image: its name, or the id of a snapshot")
@@ -45,9 +40,7 @@ record Settings(
                     ProviderOption.of(
                             "exact-region",
                             "fail when the location is sold out, instead of taking another of its zone"),
-                    ProviderOption.of(
-                            "admin-cidr",
-                            "who may reach SSH and the API of a new cluster; found out where empty"),
+                    ProviderOptions.ADMIN_CIDR,
                     ProviderOption.of(ProviderOptions.USER_DATA, "file with a cloud-init document"),
                     ProviderOption.of(
                                     "dollars-per-euro",
@@ -60,7 +53,7 @@ record Settings(
             throw options.bad("dollars-per-euro", "it is a number above 0: 1.20");
         }
         return new Settings(
-                api(options),
+                URI.create(options.url("api-url", VENDOR).toString().replaceFirst("/+$", "")),
                 options.get("ca-bundle", ""),
                 options.get("region", ""),
                 options.get("size", ""),
@@ -69,19 +62,5 @@ record Settings(
                 options.words("admin-cidr"),
                 options.userData().orElse(""),
                 new BigDecimal(rate));
-    }
-
-    private static URI api(ProviderOptions options) {
-        try {
-            URI uri = new URI(options.get("api-url", "").replaceFirst("/+$", ""));
-            if (Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getUserInfo() == null) {
-                return uri;
-            }
-        } catch (URISyntaxException _) {
-            // reported below
-        }
-        throw options.bad("api-url", "it is an http or https URL: " + VENDOR);
     }
 }

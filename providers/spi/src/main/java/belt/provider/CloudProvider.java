@@ -1,0 +1,64 @@
+package belt.provider;
+
+import belt.core.Outcome;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/// The common part of providers for clouds that support every operation on machines and have a firewall.
+public abstract class CloudProvider implements MachineProvider {
+    protected abstract MachineActions actions();
+
+    protected abstract boolean hasFirewall() throws InterruptedException;
+
+    /// Creates the firewall before a cluster's first machines. A cluster that has machines but no firewall is left unchanged, because the
+    /// provider does not know which of them are managers.
+    protected final void createFirstFirewall(CreatePlan plan, List<String> adminCidrs, int sshPort)
+            throws InterruptedException {
+        if (!plan.batches().isEmpty() && !hasFirewall() && list(Selection.cluster()).isEmpty()) {
+            apply(firewall(ClusterRules.of(adminCidrs, List.of(sshPort), List.of())));
+        }
+    }
+
+    @Override
+    public final List<Outcome<Machine>> delete(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions().delete(machines);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> start(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions().start(machines);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> stop(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions().stop(machines);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> kill(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions().kill(machines);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> restart(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions().restart(machines);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
+            throws InterruptedException {
+        return actions().resize(machines, size);
+    }
+
+    @Override
+    public final List<Outcome<Machine>> label(
+            Collection<Machine> machines, Map<String, String> labels) throws InterruptedException {
+        return actions().label(machines, labels);
+    }
+}
