@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which nodes a command selects, and what it reports of those that failed.
 class NodeCommandsTest {
@@ -368,5 +370,14 @@ class NodeCommandsTest {
     private String names(String... words) {
         run.belt(0, words);
         return run.out.replace("\n", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ssh", "exec"})
+    void stopsOnceMoreMachinesHaveFailedThanAllowed(String command) {
+        run.belt(255, command, "--max-fail", "0", "-p", "1", "node[1:2]", "--", "true");
+        assertThat(run.err).contains("node1").containsPattern("1 (node|machine) left untouched");
+        run.belt(255, command, "--max-fail", "50%", "-p", "1", "node[1:2]", "--", "true");
+        assertThat(run.err).doesNotContain("left untouched");
     }
 }

@@ -7,7 +7,6 @@ import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.command.remote.MachineExec;
 import belt.core.BeltException;
-import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.operations.access.api.NodeSelection;
@@ -15,12 +14,10 @@ import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.CommandOutput;
 import belt.operations.access.ssh.Login;
 import belt.operations.access.ssh.OutputGroups;
-import belt.operations.machines.machine.Rollout;
+import belt.operations.access.ssh.SshFanout;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
-import belt.provision.ssh.SshSession;
-import belt.provision.ssh.connect.SshTarget;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,40 +85,23 @@ final class Ssh implements Command {
     private static int many(
             Call call, SshClient client, Login login, List<Machine> machines, String line)
             throws InterruptedException {
+        RemoteCommand command = RemoteCommand.of(line).within(TIMEOUT);
+        int limit = OutputGroups.limit(machines.size());
         List<Outcome<CommandOutput>> outcomes =
-                Rollout.everywhere(call.invocation())
+                new SshFanout(call.invocation(), client, 0, login::target)
                         .run(
-                                List.of(machines),
-                                some ->
-                                        on(
-                                                call,
-                                                client,
-                                                login,
-                                                some,
-                                                line,
-                                                OutputGroups.limit(machines.size())),
-                                each -> code(each) != 0);
+                                machines,
+                                (_, session) -> CommandOutput.of(session, command, limit, _ -> {}),
+                                output -> output.exitCode() != 0,
+                                _ -> {})
+                        .outcomes();
+        print(call, outcomes);
         var codes = new LinkedHashMap<String, Integer>();
         outcomes.forEach(each -> codes.put(each.node(), code(each)));
         return FailedNodes.report(call, call.cluster(), codes, machines.size());
     }
 
-    private static List<Outcome<CommandOutput>> on(
-            Call call,
-            SshClient client,
-            Login login,
-            List<Machine> machines,
-            String line,
-            int limit)
-            throws InterruptedException {
-        List<Fanout.Job<CommandOutput>> jobs =
-                machines.stream()
-                        .map(machine ->
-                                new Fanout.Job<>(
-                                        machine.name(),
-                                        () -> result(client, login.target(machine), line, limit)))
-                        .toList();
-        List<Outcome<CommandOutput>> outcomes = new Fanout(call.get(Globals.PARALLEL)).run(jobs);
+    private static void print(Call call, List<Outcome<CommandOutput>> outcomes) {
         for (Outcome<CommandOutput> outcome : outcomes) {
             switch (outcome) {
                 case Outcome.Done<CommandOutput>(var node, var result) -> {
@@ -131,15 +111,6 @@ final class Ssh implements Command {
                 case Outcome.Failed<CommandOutput>(var node, var problem) ->
                         call.io().err().println(node + ": " + problem.getMessage());
             }
-        }
-        return outcomes;
-    }
-
-    private static CommandOutput result(SshClient client, SshTarget target, String line, int limit)
-            throws InterruptedException {
-        try (SshSession session = client.connect(target)) {
-            return CommandOutput.of(
-                    session, RemoteCommand.of(line).within(TIMEOUT), limit, _ -> {});
         }
     }
 
