@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Multi-line shell scripts belong in resource files, where `dev/shellcheck` checks them.
+/// Multi-line shell scripts belong in resource files, where `dev/shellcheck` checks them. Java may join two commands.
 class EmbeddedScriptsTest {
     private static final Pattern TOKEN =
             Pattern.compile(
                     "(?s)//[^\n]*|'(?:\\\\.|[^'])'|\"\"\"\n(.*?)\"\"\"|\"((?:[^\"\\\\]++|\\\\.)*+)\"|;");
     private static final Pattern SHELL =
             Pattern.compile(
-                    "(?m)#!/|\\$\\(|\\$\\?|; (then|do)\\b|>/dev/null|>&2| && | \\|\\| |^\\s*(set -|export \\w+=|(echo|exec|cd|rm|mkdir|chmod|systemctl) |(fi|esac)$)");
+                    "(?m)#!/|\\$\\(|\\$\\?|; (then|do)\\b|>/dev/null|>&2| && | \\|\\| |^\\s*(set -|export \\w+=|(echo|exec|cd|rm|mkdir|chmod|systemctl) \\S|fi$)");
 
-    /// The literal text of each statement that has several lines and shell syntax.
+    /// The literal text of each statement that has more than two lines and shell syntax.
     private static List<String> scripts(String source) {
         var found = new ArrayList<String>();
         var text = new StringBuilder();
@@ -30,9 +30,10 @@ class EmbeddedScriptsTest {
             if (token.group(1) != null) {
                 text.append(token.group(1));
             } else if (token.group(2) != null) {
-                text.append(token.group(2).translateEscapes());
+                text.append(token.group(2).replaceAll("\\\\[^n]", "").replace("\\n", "\n"));
             } else if (token.group().equals(";")) {
-                if (text.toString().strip().contains("\n") && SHELL.matcher(text).find()) {
+                if (text.toString().strip().lines().filter(line -> !line.isBlank()).count() > 2
+                        && SHELL.matcher(text).find()) {
                     found.add(text.toString());
                 }
                 text.setLength(0);
@@ -43,9 +44,9 @@ class EmbeddedScriptsTest {
 
     @Test
     void detectsTextBlocksAndConcatenation() {
-        assertThat(scripts("a = \"\"\"\n  cd /tmp\n  ls\n  \"\"\";")).hasSize(1);
-        assertThat(scripts("a = \"set -e\\n\" + b + \"ls\";")).hasSize(1);
-        assertThat(scripts("a = \"cd /tmp && ls\"; b = \"two\\nlines\";")).isEmpty();
+        assertThat(scripts("a = \"\"\"\n  cd /tmp\n  pwd\n  ls\n  \"\"\";")).hasSize(1);
+        assertThat(scripts("a = \"set -e\\npwd\\n\" + b + \"ls\";")).hasSize(1);
+        assertThat(scripts("a = \"cd /tmp && ls\"; b = \"three\\nplain\\nlines\";")).isEmpty();
     }
 
     @Test

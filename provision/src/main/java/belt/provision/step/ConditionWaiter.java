@@ -1,5 +1,7 @@
 package belt.provision.step;
 
+import belt.core.shell.ShellScript;
+
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ShellWords;
@@ -99,20 +101,8 @@ final class ConditionWaiter {
         return !session.mayForward() && run(pingScript(ping, answer));
     }
 
-    private static String pingScript(Condition.Ping ping, Duration answer) {
-        var script = new StringBuilder("if command -v curl >/dev/null; then\n");
-        for (String socket : ping.sockets()) {
-            script.append("curl -fs -m " + answer.toSeconds() + " --unix-socket ")
-                    .append(ShellWords.quote(socket))
-                    .append(" http://belt")
-                    .append(ping.path())
-                    .append(" >/dev/null && exit 0\n");
-        }
-        return script.append("exit 1\nfi\ntest -S ")
-                .append(ShellWords.quote(ping.describe()))
-                .append(" || exit 1\n")
-                .append(ping.signs()) // the socket file of a dead daemon remains
-                .toString();
+    private static String pingScript(Condition.Ping ping, Duration answer) {// the socket file of a dead daemon remains, so its process is checked too
+return ShellScript.load(ConditionWaiter.class, "ping-daemon.sh").with("seconds", answer.toSeconds()).with("path", ping.path()).with("socket", ping.describe()).withArguments(ping.sockets()).text() + ping.signs();
     }
 
     private static boolean answersWell(RemoteStream stream, String path) {

@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.ShellWords;
+import belt.core.shell.ShellScript;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
@@ -42,15 +43,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     /// How long it takes to connect to each address, in microseconds.
     private static final String CONNECT =
-            """
-            for a in "$@"; do
-                s=$EPOCHREALTIME
-                exec 3<>"/dev/tcp/$a" || continue
-                e=$EPOCHREALTIME
-                exec 3>&-
-                echo $((${e/[.,]/} - ${s/[.,]/}))
-            done
-            """;
+            ShellScript.load(ClusterBench.class, "time-connections.sh").text();
 
     @FunctionalInterface
     private interface Act {

@@ -175,22 +175,8 @@ public record FindModule(Arguments args) {
                             "find: contains with (? or a lazy repetition is not supported by belt: the node's grep looks for it");
         }
         String regex = contains.replace("\\d", "[0-9]").replace("\\D", "[^0-9]");
-        String script =
-                "while read -r n p; do\n"
-                        + (contains.isEmpty()
-                                ? ""
-                                : "grep -qE -e "
-                                        + quote("^(" + regex + ")")
-                                        + " \"$p\" || continue\n")
-                        + "echo \"$n "
-                        + (summed ? "$(sha1sum <\"$p\" | cut -d' ' -f1)" : "")
-                        + "\"\ndone <<'belt-end'\n";
-        var paths = new StringBuilder(script);
-        for (int i = 0; i < files.size(); i++) {
-            paths.append(i).append(' ').append(files.get(i).get("path")).append('\n');
-        }
-        var left = new ArrayList<Map<String, @Nullable Object>>();
-        for (String line : probe.look(paths + "belt-end\n").lines().toList()) {
+        String script = ShellScript.load(FindModule.class, "match-files.sh").with("pattern", regex).with("checksum", summed).withArguments(files.stream().map(file -> String.valueOf(file.get("path"))).toList()).text(); var left = new ArrayList<Map<String, @Nullable Object>>();
+        for (String line : probe.look(script).lines().toList()) {
             String[] words = line.split(" ", 2);
             Map<String, @Nullable Object> file = files.get(Integer.parseInt(words[0]));
             if (summed) {
