@@ -1,11 +1,10 @@
 package belt.provision.step;
 
-import belt.core.shell.ShellScript;
-
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ShellWords;
 import belt.core.StopRequest;
+import belt.core.shell.ShellScript;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.Patience;
@@ -101,8 +100,18 @@ final class ConditionWaiter {
         return !session.mayForward() && run(pingScript(ping, answer));
     }
 
-    private static String pingScript(Condition.Ping ping, Duration answer) {// the socket file of a dead daemon remains, so its process is checked too
-return ShellScript.load(ConditionWaiter.class, "ping-daemon.sh").with("seconds", answer.toSeconds()).with("path", ping.path()).with("socket", ping.describe()).withArguments(ping.sockets()).text() + ping.signs();
+    private static String pingScript(
+            Condition.Ping ping,
+            Duration
+                    answer) { // the socket file of a dead daemon remains, so its process is checked
+                              // too
+        return ShellScript.load(ConditionWaiter.class, "ping-daemon.sh")
+                        .with("seconds", answer.toSeconds())
+                        .with("path", ping.path())
+                        .with("socket", ping.describe())
+                        .withArguments(ping.sockets())
+                        .text()
+                + ping.signs();
     }
 
     private static boolean answersWell(RemoteStream stream, String path) {

@@ -203,4 +203,26 @@ class ProxyKeeperTest {
         world.keepProxy();
         assertThat(world.own.list(ProxyLabels.CERTIFICATE)).isEmpty();
     }
+
+    private ServiceSpec withScript(ServiceSpec spec, String script) {
+        return spec.withCommand(List.of("sh", "-c", script));
+    }
+
+    @Test
+    void keepsAProxyThatAnOlderVersionInstalledButRepairsAnotherCommand() {
+        world.services.create(routed("web", "front", "route.1.host=a.test"));
+        world.keepProxy();
+        ServiceSpec wanted = world.proxy().spec();
+        String older = "install\nexec haproxy -db -f \"$BELT_FILES/haproxy.cfg\"\n";
+        world.services.update(
+                world.proxy().id(), world.proxy().meta().version(), withScript(wanted, older));
+        long version = world.proxy().specVersion();
+        world.keepProxy();
+        assertThat(world.proxy().specVersion()).isEqualTo(version);
+
+        world.services.update(
+                world.proxy().id(), world.proxy().meta().version(), withScript(wanted, "true"));
+        world.keepProxy();
+        assertThat(world.proxy().spec().task().container()).isEqualTo(wanted.task().container());
+    }
 }

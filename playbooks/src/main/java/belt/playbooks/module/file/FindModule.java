@@ -1,7 +1,5 @@
 package belt.playbooks.module.file;
 
-import static belt.core.ShellWords.quote;
-
 import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
@@ -175,7 +173,16 @@ public record FindModule(Arguments args) {
                             "find: contains with (? or a lazy repetition is not supported by belt: the node's grep looks for it");
         }
         String regex = contains.replace("\\d", "[0-9]").replace("\\D", "[^0-9]");
-        String script = ShellScript.load(FindModule.class, "match-files.sh").with("pattern", regex).with("checksum", summed).withArguments(files.stream().map(file -> String.valueOf(file.get("path"))).toList()).text(); var left = new ArrayList<Map<String, @Nullable Object>>();
+        String script =
+                ShellScript.load(FindModule.class, "match-files.sh")
+                        .with("pattern", regex)
+                        .with("checksum", summed)
+                        .withArguments(
+                                files.stream()
+                                        .map(file -> String.valueOf(file.get("path")))
+                                        .toList())
+                        .text();
+        var left = new ArrayList<Map<String, @Nullable Object>>();
         for (String line : probe.look(script).lines().toList()) {
             String[] words = line.split(" ", 2);
             Map<String, @Nullable Object> file = files.get(Integer.parseInt(words[0]));

@@ -1,7 +1,5 @@
 package belt.playbooks.module.system;
 
-import static belt.core.ShellWords.quote;
-
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
@@ -115,22 +113,15 @@ public record AptRepository(Arguments args) {
 
     /// If apt cannot read the new lists, the files are again as before, so that the next run tries again.
     private static Step refresh(Map<String, List<String>> before) {
-        var back = new StringBuilder();
+        var back = new ArrayList<String>();
         before.forEach((file, lines) ->
-                back.append(
-                        lines.isEmpty()
-                                ? "rm -f " + quote(file) + "\n"
-                                : "printf '%s\\n' "
-                                        + quote(String.join("\n", lines))
-                                        + " >"
-                                        + quote(file)
-                                        + "\n"));
+                back.addAll(List.of(file, lines.isEmpty() ? "" : String.join("\n", lines) + "\n")));
         return new Step.Exec(
                 "read the package lists anew",
                 PackageScripts.functions()
                         .then(
                                 ShellScript.load(AptRepository.class, "refresh-or-undo.sh")
-                                        .with("undo", back.toString()))
+                                        .withArguments(back))
                         .with("manager", PackageManager.APT.program())
                         .text(),
                 LIMIT);

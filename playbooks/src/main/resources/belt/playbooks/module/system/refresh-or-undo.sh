@@ -1,7 +1,10 @@
 #!/bin/sh
-# Refreshes the package lists, and runs the script $undo if that fails. Follows packages.sh.
-: "${undo?}"
+# Usage: [FILE PREVIOUS_CONTENT]...
+# Refreshes the package lists, and restores the files if that fails. Follows packages.sh.
 refresh_lists && exit
 status=$?
-eval "$undo"
+while [ $# -gt 0 ]; do
+    if [ -n "$2" ]; then printf %s "$2" >"$1"; else rm -f "$1"; fi
+    shift 2
+done
 exit "$status"
