@@ -13,7 +13,7 @@ import belt.core.ShellWords;
 import belt.daemon.testkit.Await;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
-import belt.operations.membership.operation.ClusterOperation;
+import belt.operations.membership.tracking.ClusterOperation;
 import belt.pki.OperatorCa;
 import java.io.IOException;
 import java.io.UncheckedIOException;

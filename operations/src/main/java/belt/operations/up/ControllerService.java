@@ -11,7 +11,7 @@ import belt.core.shell.ShellScript;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.join.NodeChanges;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;

@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.join.JoinUserData;
-import belt.operations.membership.join.NodeChanges;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.state.Inventory;
 import java.util.List;

@@ -1,6 +1,6 @@
 package belt.operations.up;
 
-import belt.operations.membership.power.NodeReplacement;
+import belt.operations.membership.member.NodeReplacement;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.membership.power.Outage;
+import belt.operations.membership.member.Outage;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.data.volume.ClaimReassigner;
-import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.membership.tracking.OperationRecorder;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

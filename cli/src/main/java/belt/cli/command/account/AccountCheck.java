@@ -8,7 +8,7 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.core.BeltException;
 import belt.core.Outcome;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.credential.AccountFile;
 import belt.operations.workspace.credential.NamedAccount;
 import belt.provider.Account;

@@ -9,7 +9,7 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.access.certificate.CertificateStatus;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;

@@ -15,7 +15,7 @@ import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Providers;

@@ -15,7 +15,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.VolumeMove;
-import belt.operations.membership.power.NodeReplacement;
+import belt.operations.membership.member.NodeReplacement;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;

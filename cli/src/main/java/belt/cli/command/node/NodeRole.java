@@ -13,7 +13,7 @@ import belt.core.Words;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.machines.machine.ManagerRules;
+import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;

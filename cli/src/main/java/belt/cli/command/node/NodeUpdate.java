@@ -18,7 +18,7 @@ import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.machines.machine.ManagerRules;
+import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.LockedRun;
 import belt.operations.Progress;
-import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.workspace.cluster.ClusterContext;
 
 /// A change of many nodes that takes minutes. It can be interrupted between two steps, and everybody who looks at the

@@ -15,7 +15,7 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Outcome;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.machine.Rollout;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.StateProblem;

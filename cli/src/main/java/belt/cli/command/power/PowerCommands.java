@@ -2,7 +2,7 @@ package belt.cli.command.power;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
-import belt.operations.membership.power.PowerChange;
+import belt.operations.membership.rolling.PowerChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.membership.power.Outage;
+import belt.operations.membership.member.Outage;
 import belt.operations.membership.power.ResizeOrder;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.power.ResizeRun;

@@ -13,7 +13,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.join.CaRotation;
+import belt.operations.access.certificate.CaRotation;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 

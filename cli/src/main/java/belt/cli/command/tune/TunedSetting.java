@@ -2,7 +2,7 @@ package belt.cli.command.tune;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
-import belt.operations.machines.tune.TunedNode;
+import belt.operations.machines.node.TunedNode;
 import belt.provision.KernelValue;
 import java.util.LinkedHashMap;
 import java.util.List;

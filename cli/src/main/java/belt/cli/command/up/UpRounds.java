@@ -9,7 +9,7 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.up.Comparison;
 import belt.operations.up.ComposePart;
 import belt.operations.up.CpuCheck;

@@ -9,7 +9,7 @@ import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.EngineMove;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;

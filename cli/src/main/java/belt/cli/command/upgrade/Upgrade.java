@@ -21,7 +21,7 @@ import belt.operations.access.api.NodeSelection;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;

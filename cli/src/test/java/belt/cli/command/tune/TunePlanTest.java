@@ -2,7 +2,7 @@ package belt.cli.command.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.operations.machines.tune.TunedNode;
+import belt.operations.machines.node.TunedNode;
 import belt.provision.KernelValue;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,5 @@
 package belt.operations.access.api;
+import belt.operations.machines.node.ManagerSearch;
 
 import belt.client.NodeSummary;
 import belt.core.NaturalOrder;

@@ -11,7 +11,7 @@ import belt.core.Words;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.StoppedMachines;

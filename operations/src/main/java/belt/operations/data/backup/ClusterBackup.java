@@ -10,7 +10,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.machine.ManagerRules;
+import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.StoppedMachines;

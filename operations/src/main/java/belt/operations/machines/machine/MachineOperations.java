@@ -1,4 +1,5 @@
 package belt.operations.machines.machine;
+import belt.operations.workspace.cluster.OutcomeSummary;
 
 import belt.core.BeltException;
 import belt.core.Outcome;

@@ -17,7 +17,7 @@ import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.api.Polling;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.machines.firewall.SiteRules;
-import belt.operations.machines.machine.ManagerRules;
+import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.machines.node.WireGuardSetup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;

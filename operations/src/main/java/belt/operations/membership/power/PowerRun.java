@@ -1,4 +1,9 @@
 package belt.operations.membership.power;
+import belt.operations.membership.rolling.Batch;
+import belt.operations.membership.rolling.MachineSteps;
+import belt.operations.membership.rolling.PowerChange;
+import belt.operations.membership.rolling.RecoveryWaiter;
+import belt.operations.membership.rolling.RollingOperation;
 
 import belt.core.Outcome;
 import belt.operations.Progress;

@@ -1,8 +1,12 @@
 package belt.operations.membership.power;
+import belt.operations.membership.rolling.MachineSteps;
+import belt.operations.membership.rolling.PowerChange;
+import belt.operations.membership.rolling.RecoveryWaiter;
+import belt.operations.membership.rolling.RollingOperation;
 
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;

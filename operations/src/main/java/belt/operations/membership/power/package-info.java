@@ -1,4 +1,4 @@
-/// Machines started, stopped, restarted and resized in turn, so that the cluster keeps running.
+/// Starts, stops, restarts and resizes the machines of a running cluster.
 @NullMarked
 package belt.operations.membership.power;
 

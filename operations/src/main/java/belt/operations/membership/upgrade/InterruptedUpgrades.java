@@ -2,7 +2,7 @@ package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.power.Evacuation;
+import belt.operations.membership.member.Evacuation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.power.Evacuation;
+import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;

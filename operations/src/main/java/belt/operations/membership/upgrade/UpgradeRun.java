@@ -4,7 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.List;

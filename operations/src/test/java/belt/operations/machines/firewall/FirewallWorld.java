@@ -4,7 +4,7 @@ import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;

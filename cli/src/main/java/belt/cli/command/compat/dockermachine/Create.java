@@ -13,7 +13,7 @@ import belt.operations.access.api.Endpoint;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;

@@ -7,7 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.upgrade.Repair;
 import belt.operations.Progress;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.EngineMove;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;

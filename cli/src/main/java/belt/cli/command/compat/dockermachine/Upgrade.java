@@ -7,7 +7,7 @@ import belt.cli.command.Spec;
 import belt.operations.Progress;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.upgrade.PackageUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;

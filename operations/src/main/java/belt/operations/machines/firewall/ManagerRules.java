@@ -1,0 +1,121 @@
+package belt.operations.machines.firewall;
+
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Providers;
+import belt.provider.Capability;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/// Keeps the providers' rules for managers in step with the nodes' roles. An unreachable provider does not block a
+/// change of roles: it is reported, with the command that repairs the rules. Only a manager that other sites could not reach
+/// is refused.
+public final class ManagerRules {
+    private final ClusterContext clusterContext;
+
+    public ManagerRules(ClusterContext clusterContext) {
+        this.clusterContext = clusterContext;
+    }
+
+    /// Adds the rules for the machine on which a cluster begins.
+    public void addFirst(Machine machine) throws InterruptedException {
+        change(List.of(machine), (each, now) -> now || each.id().equals(machine.id()));
+    }
+
+    /// Adds the rules for machines that will become managers, before they do: the others must reach them.
+    ///
+    /// @param manager asked for the present managers, if there are rules to set
+    public void add(Collection<Machine> machines, ClusterClient manager)
+            throws InterruptedException {
+        if (new KeptRules(clusterContext).providers().isEmpty()) {
+            return;
+        }
+        var names = new HashSet<>(SiteRules.managers(manager.nodes().list()));
+        machines.forEach(machine -> names.add(machine.name()));
+        // by their names too: a provider's listing may not show yet what the last call did
+        change(machines, (machine, now) -> now || names.contains(machine.name()));
+        new SiteRules(clusterContext).admit(() -> names);
+    }
+
+    /// The same for machines by their names.
+    public void add(String hostname, ClusterClient manager) throws InterruptedException {
+        add(named(hostname), manager);
+    }
+
+    /// Removes the rules of a former manager, but only once it has left the quorum: until then the others need its
+    /// vote.
+    ///
+    /// @param left waits until it has left, and tells whether it has
+    public void remove(String hostname, Deadline.Condition left) throws InterruptedException {
+        List<Machine> machines = named(hostname);
+        if (machines.isEmpty() || new KeptRules(clusterContext).providers().isEmpty()) {
+            return;
+        }
+        if (!left.holds()) {
+            clusterContext
+                    .out()
+                    .warn(
+                            hostname
+                                    + " still takes part as a manager: its firewall rules stay; belt firewall apply sets them");
+            return;
+        }
+        Set<String> ids = ids(machines);
+        change(machines, (machine, now) -> now && !ids.contains(machine.id()));
+        new SiteRules(clusterContext).dismiss(hostname);
+    }
+
+    private List<Machine> named(String hostname) {
+        return clusterContext.cluster().inventory().machines().stream()
+                .filter(machine -> machine.name().equals(hostname))
+                .toList();
+    }
+
+    private static Set<String> ids(Collection<Machine> machines) {
+        return machines.stream().map(Machine::id).collect(Collectors.toSet());
+    }
+
+    /// @param rule whether a machine is a manager, given whether it was one
+    private void change(Collection<Machine> machines, BiPredicate<Machine, Boolean> rule)
+            throws InterruptedException {
+        Map<String, List<Machine>> byProvider =
+                machines.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Machine::provider,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        for (String name : byProvider.keySet()) {
+            if (!Providers.require(name, clusterContext.environment())
+                    .can(Capability.MANAGER_RULES)) {
+                continue;
+            }
+            try (MachineProvider provider = clusterContext.open(name)) {
+                Set<String> now = provider.managers();
+                provider.managers(
+                        clusterContext.cluster().inventory().machines().stream()
+                                .filter(machine -> machine.provider().equals(name))
+                                .filter(machine -> rule.test(machine, now.contains(machine.id())))
+                                .toList());
+            } catch (BeltException e) {
+                clusterContext
+                        .out()
+                        .warn(
+                                "the rules for managers at "
+                                        + name
+                                        + " are as before: "
+                                        + e.getMessage()
+                                        + "; belt firewall apply sets them");
+            }
+        }
+    }
+}

@@ -1,0 +1,330 @@
+package belt.operations.membership.member;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.Words;
+import belt.model.Availability;
+import belt.model.NodeSpec;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.service.StallDetector;
+import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.invocation.Risk;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Moves tasks off nodes before their machines are interrupted, and waits until as many run elsewhere. A label on each
+/// node keeps its availability, so that any operator can finish what was interrupted.
+///
+/// @param clusterContext the cluster
+/// @param apis its machines' APIs
+public record Evacuation(ClusterContext clusterContext, Apis apis) {
+
+    private static final Duration INTERVAL = Duration.ofMillis(300);
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+    /// Whether an earlier evacuation did not end.
+    public static boolean isMarked(NodeSummary node) {
+        return node.labels().containsKey(NodeLabels.EVACUATED);
+    }
+
+    /// The availability that a node has after its evacuation.
+    public static Availability availabilityAfter(NodeSummary node) {
+        return restored(node.spec()).availability();
+    }
+
+    /// Restores the availability that the label records. A value that this version does not know leaves the node drained.
+    private static NodeSpec restored(NodeSpec spec) {
+        String before = spec.labels().get(NodeLabels.EVACUATED);
+        return Arrays.stream(Availability.values())
+                .filter(each -> each.name().equalsIgnoreCase(before))
+                .findFirst()
+                .map(each -> spec.withoutLabel(NodeLabels.EVACUATED).withAvailability(each))
+                .orElse(spec);
+    }
+
+    /// Ends when no task runs on those of the nodes that are up, and their services have as many running tasks as before.
+    ///
+    /// @throws BeltException if the tasks cannot run elsewhere: then they come back
+    public void begin(List<NodeSummary> nodes) throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
+        ClusterClient client = apis.manager().client();
+        Map<String, Long> before = running(client, ids);
+
+        for (NodeSummary node : nodes) {
+            client.nodes()
+                    .change(
+                            node.id(),
+                            spec -> {
+                                var labels = new LinkedHashMap<>(spec.labels());
+                                labels.putIfAbsent(
+                                        NodeLabels.EVACUATED, Words.lower(spec.availability()));
+                                return spec.withLabels(labels).withAvailability(Availability.DRAIN);
+                            });
+        }
+        try {
+            await(ids, before);
+        } catch (BeltException | InterruptedException e) {
+            end(apis, nodes);
+            throw e;
+        }
+    }
+
+    /// Looks again before a later batch: services may have been deployed since the operator saw the plan.
+    ///
+    /// @throws BeltException.Refused if tasks have no other place, or other data would stay behind than was agreed
+    public void requireAsPlanned(List<NodeSummary> nodes, Relocation agreed)
+            throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Relocation now =
+                Forecast.of(apis.manager().client())
+                        .inTurn(List.of(nodes), Evacuation::availabilityAfter)
+                        .result()
+                        .beyond(agreed);
+        Optional<BeltException> refusal = now.findRefusal();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        now.findLoss()
+                .ifPresent(loss -> {
+                    if (!clusterContext.prompt().accepts(Risk.DATA_LOSS)) {
+                        throw new BeltException.Refused(
+                                        RequestProblem.RISK,
+                                        "the risk data-loss was not accepted: " + loss)
+                                .withDetail("this is new since the command began; run it again");
+                    }
+                    clusterContext.out().warn(loss);
+                });
+    }
+
+    /// As {@link #begin}, and the nodes stay drained.
+    public void drain(List<NodeSummary> nodes) throws InterruptedException {
+        begin(nodes);
+        for (NodeSummary node : nodes) {
+            apis.manager()
+                    .client()
+                    .nodes()
+                    .change(node.id(), spec -> spec.withoutLabel(NodeLabels.EVACUATED));
+        }
+    }
+
+    /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster. The operator has been told of tasks
+    /// that have no other place: they are not waited for.
+    public void remove(String nodeId, boolean isManager) throws InterruptedException {
+        remove(nodeId, isManager, List.of());
+    }
+
+    /// @param reassignments carried out while the node is still in the cluster, so that an interrupted command finds them again
+    void remove(String nodeId, boolean isManager, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
+        var nodes = new NodeChanges(clusterContext, apis);
+        if (isManager) {
+            nodes.setRole(nodeId, false);
+        }
+        NodeSummary node = nodes.require(nodeId);
+        Set<String> ids = Set.of(nodeId);
+        var before = new HashMap<String, Long>();
+        apis.changeThroughElections(
+                node.hostname() + " is drained",
+                changes -> {
+                    running(changes, ids).forEach(before::putIfAbsent);
+                    changes.nodes()
+                            .change(nodeId, spec -> spec.withAvailability(Availability.DRAIN));
+                });
+        try {
+            await(ids, node.ready() ? before : Map.of());
+        } catch (BeltException.Refused e) {
+            clusterContext.out().warn(String.valueOf(e.getMessage()));
+            await(ids, Map.of());
+        }
+        new ClaimReassigner(clusterContext, apis).runAndWait(reassignments);
+        nodes.remove(node);
+    }
+
+    /// Gives the nodes their availability back.
+    public static void end(Apis apis, List<NodeSummary> nodes) throws InterruptedException {
+        for (NodeSummary node : nodes) {
+            apis.changeThroughElections(
+                    node.hostname() + " has its availability back",
+                    changes -> changes.nodes().change(node.id(), Evacuation::restored));
+        }
+    }
+
+    /// How many tasks the services that run on these nodes have; not those with a task on every node, nor tasks that
+    /// wait for a volume on these nodes.
+    private static Map<String, Long> running(ClusterClient client, Set<String> ids) {
+        List<TaskSummary> tasks = on(client, ids);
+        Set<String> claimed = claimedOn(client, ids);
+        Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
+        return client.services().list().stream()
+                .filter(service -> here.contains(service.id()))
+                .filter(service -> service.mode().equals("replicated"))
+                .collect(
+                        Collectors.toMap(
+                                ServiceSummary::id,
+                                service ->
+                                        service.running() - countUsers(service, tasks, claimed)));
+    }
+
+    private static Set<String> claimedOn(ClusterClient client, Set<String> ids) {
+        return client.volumes().claims().stream()
+                .filter(claim -> ids.contains(claim.nodeId()))
+                .map(ClaimSummary::volume)
+                .collect(Collectors.toSet());
+    }
+
+    private static long countUsers(
+            ServiceSummary service, List<TaskSummary> tasks, Set<String> volumes) {
+        var used = new ServiceVolumes(service.spec());
+        return tasks.stream()
+                .filter(task -> task.serviceId().equals(service.id()))
+                .filter(task -> !Collections.disjoint(volumes, used.usedIn(task.slot())))
+                .count();
+    }
+
+    /// The number of running tasks, by service id, of the services that have claimed volumes on these nodes.
+    public Map<String, Long> runningWithClaims(List<NodeSummary> nodes)
+            throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return Map.of();
+        }
+        ClusterClient client = apis.manager().client();
+        Set<String> claimed =
+                claimedOn(
+                        client,
+                        nodes.stream()
+                                .filter(node -> availabilityAfter(node) == Availability.ACTIVE)
+                                .map(NodeSummary::id)
+                                .collect(Collectors.toSet()));
+        // an interrupted run has stopped the tasks already
+        boolean resumed = nodes.stream().anyMatch(Evacuation::isMarked);
+        return client.services().list().stream()
+                .filter(service -> service.mode().equals("replicated"))
+                .filter(service ->
+                        claimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses))
+                .collect(
+                        Collectors.toMap(
+                                ServiceSummary::id,
+                                service -> resumed ? service.desired() : service.running()));
+    }
+
+    /// Waits until tasks are back on their volumes, so that the next batch does not stop a second replica of a database.
+    ///
+    /// @param before from {@link #runningWithClaims}
+    public void awaitReturn(Map<String, Long> before) throws InterruptedException {
+        if (!before.isEmpty()) {
+            new Polling(clusterContext)
+                    .require(
+                            "the tasks with claimed volumes run again",
+                            ServiceProblem.NO_ROOM,
+                            () ->
+                                    apis.manager().client().services().list().stream()
+                                            .allMatch(service ->
+                                                    service.running()
+                                                            >= Math.min(
+                                                                    service.desired(),
+                                                                    before.getOrDefault(
+                                                                            service.id(), 0L))));
+        }
+    }
+
+    private static List<TaskSummary> on(ClusterClient client, Set<String> ids) {
+        return client.tasks().list(Map.of("node", List.copyOf(ids))).stream()
+                .filter(TaskSummary::running)
+                .toList();
+    }
+
+    /// Whether a task still has to end. Those of a node that is down cannot, and run elsewhere already.
+    private static boolean anyEnds(ClusterClient client, Set<String> ids) {
+        return on(client, ids).stream()
+                .map(TaskSummary::nodeId)
+                .distinct()
+                .anyMatch(id -> client.nodes().require(id).ready());
+    }
+
+    private void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
+        var stalls = new HashMap<String, StallDetector>();
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        Set<String> missing = Set.of();
+        do {
+            clusterContext.interrupts().check();
+            try {
+                ClusterClient client = apis.manager().client();
+                // in this order: a task that is being stopped still counts for its service
+                boolean ending = anyEnds(client, ids);
+                missing = missing(client, before, stalls);
+                if (missing.isEmpty() && !ending) {
+                    return;
+                }
+            } catch (BeltException.Unreachable e) { // a new leader is being elected
+                clusterContext.out().detail(String.valueOf(e.getMessage()));
+            }
+        } while (deadline.pause(INTERVAL));
+        throw new BeltException.StillRunning(
+                        ServiceProblem.NO_ROOM,
+                        missing.isEmpty()
+                                ? "its tasks did not end in time"
+                                : String.join(", ", missing) + " did not start elsewhere in time")
+                .withRemedy("belt service ls");
+    }
+
+    /// Names of services with fewer running tasks than before.
+    private Set<String> missing(
+            ClusterClient client, Map<String, Long> before, Map<String, StallDetector> stalls) {
+        var missing = new HashSet<String>();
+        for (ServiceSummary service : client.services().list()) {
+            Long wanted = before.get(service.id());
+            if (wanted == null || service.running() >= Math.min(wanted, service.desired())) {
+                continue;
+            }
+            missing.add(service.name());
+            stalls.computeIfAbsent(service.id(), _ -> new StallDetector())
+                    .look(
+                            client.tasks()
+                                    .list(
+                                            Map.of(
+                                                    "service",
+                                                    List.of(service.id()),
+                                                    "_up-to-date",
+                                                    List.of("true"))),
+                            RESTART_DELAY,
+                            clusterContext.environment().clock().instant())
+                    .ifPresent(stall -> {
+                        throw new BeltException.Refused(
+                                        ServiceProblem.NO_ROOM,
+                                        "tasks of "
+                                                + service.name()
+                                                + " cannot run elsewhere: "
+                                                + stall.reason())
+                                .withRemedy("belt service ps " + service.name());
+                    });
+        }
+        return missing;
+    }
+}

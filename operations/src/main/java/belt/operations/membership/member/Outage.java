@@ -1,0 +1,51 @@
+package belt.operations.membership.member;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.workspace.cluster.ClusterContext;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/// What becomes of tasks and their data when machines are stopped or taken away. That is possible in a cluster that does not answer, so the
+/// result may be that it is unknown.
+///
+/// @param machines their names
+public record Outage(ClusterContext clusterContext, Managers managers, Set<String> machines) {
+    /// They stay down.
+    public Relocation ofStop() throws InterruptedException {
+        return forecast(each -> each.drain(managers.nodesOf(machines)));
+    }
+
+    /// They come back, but perhaps only after the leader has given their tasks to others.
+    public Relocation ofRestart() throws InterruptedException {
+        List<List<NodeSummary>> groups =
+                managers.inTurn(managers.nodesOf(machines), NodeSummary::hostname);
+        return forecast(each -> each.inTurn(groups, NodeSummary::availability));
+    }
+
+    /// They leave the cluster.
+    public Relocation ofRemoval() throws InterruptedException {
+        return forecast(each -> each.remove(managers.nodesOf(machines)));
+    }
+
+    private Relocation forecast(UnaryOperator<Forecast> change) throws InterruptedException {
+        List<String> unknown = machines.stream().filter(managers.members()::contains).toList();
+        if (!unknown.isEmpty()) {
+            return Relocation.unknown(unknown, "the managers do not answer, or have no leader");
+        }
+        if (managers.nodesOf(machines).isEmpty()) {
+            return Relocation.NONE;
+        }
+        try {
+            Apis apis = Apis.of(clusterContext.silent());
+            return change.apply(Forecast.of(apis.manager().client())).result();
+        } catch (BeltException e) {
+            return Relocation.unknown(machines, String.valueOf(e.getMessage()));
+        }
+    }
+}

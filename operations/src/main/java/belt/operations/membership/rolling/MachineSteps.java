@@ -1,0 +1,134 @@
+package belt.operations.membership.rolling;
+
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.machines.machine.MachineOperations;
+import belt.operations.membership.rolling.RollingOperation.Step;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// The steps of rolling operations that act on machines, and wait for them.
+///
+/// @param clusterContext the cluster
+/// @param progress shows how far each machine is
+public record MachineSteps(ClusterContext clusterContext, Progress progress) {
+    private interface Action {
+        List<Outcome<Machine>> on(List<Machine> machines) throws InterruptedException;
+    }
+
+    /// @param doing shown for each machine; empty for nothing
+    private Step acting(String doing, BiPredicate<Batch, Machine> chosen, Action action) {
+        return batch -> {
+            List<Machine> machines = batch.machines(each -> chosen.test(batch, each));
+            if (!machines.isEmpty()) {
+                if (!doing.isEmpty()) {
+                    machines.forEach(machine -> progress.state(machine.name(), doing));
+                }
+                List<Outcome<Machine>> outcomes = action.on(machines);
+                batch.record(outcomes);
+                Set<String> answered =
+                        outcomes.stream().map(Outcome::node).collect(Collectors.toSet());
+                machines.stream()
+                        .map(Machine::name)
+                        .filter(name -> !answered.contains(name))
+                        .forEach(name ->
+                                batch.fail(
+                                        name,
+                                        new BeltException.OperationFailed(
+                                                OperateProblem.NOT_READY,
+                                                "its provider did not say what became of "
+                                                        + name)));
+            }
+        };
+    }
+
+    /// Also for those that have failed: nothing stays down.
+    ///
+    /// @param doing shown for each machine; empty for nothing
+    public Step power(PowerChange change, String doing, Predicate<Machine> chosen) {
+        var work = new MachineOperations(clusterContext, progress);
+        return acting(
+                doing,
+                (_, machine) -> chosen.test(machine),
+                switch (change) {
+                    case START -> work::start;
+                    case STOP -> work::stop;
+                    case RESTART -> work::restart;
+                    case KILL -> work::kill;
+                });
+    }
+
+    /// @param state of the machines to change, which they keep
+    Step resize(String size, MachineState state, Predicate<Machine> chosen) {
+        return acting(
+                "changing its size",
+                (batch, machine) ->
+                        batch.isSound(machine) && machine.state() == state && chosen.test(machine),
+                machines ->
+                        new MachineOperations(clusterContext, progress)
+                                .resize(machines, size, state));
+    }
+
+    public Step reboot(Predicate<Machine> chosen) {
+        return acting(
+                "rebooting",
+                (_, machine) -> chosen.test(machine),
+                new Reboots(clusterContext, progress)::run);
+    }
+
+    /// Waits for running nodes, which keep their beltd: for members until the cluster reports them ready, for others until they answer.
+    ///
+    /// @param members names of the cluster's nodes
+    /// @param others which of the other machines are waited for, if they are nodes
+    Step recover(
+            Set<String> members, BiPredicate<Batch, Machine> chosen, Predicate<Machine> others) {
+        return batch -> {
+            var waiter = new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT);
+            Predicate<Machine> back = each -> chosen.test(batch, each);
+            Predicate<Machine> member = each -> members.contains(each.name());
+            waiter.asNodes(
+                            batch.machines(
+                                    back.and(member.negate())
+                                            .and(others)
+                                            .and(each ->
+                                                    Nodes.isNode(clusterContext.cluster(), each))))
+                    .forEach(batch::fail);
+            waiter.asMembers(batch.machines(back.and(member))).forEach(batch::fail);
+        };
+    }
+
+    /// Gives the machines this belt's beltd while their containers keep running, and waits for them.
+    ///
+    /// @param member whether a machine is a node of the cluster
+    public Step updateDaemon(Predicate<Machine> member) {
+        return updateDaemon(member, RecoveryWaiter.Daemon.UPDATED);
+    }
+
+    public Step updateDaemon(Predicate<Machine> member, RecoveryWaiter.Daemon daemon) {
+        return batch -> {
+            var waiter = new RecoveryWaiter(clusterContext, progress, daemon);
+            waiter.asNodes(latest(batch.machines(member.negate()))).forEach(batch::fail);
+            waiter.keepingTasks(latest(batch.machines(member))).forEach(batch::fail);
+        };
+    }
+
+    private List<Machine> latest(List<Machine> machines) {
+        return machines.stream().map(clusterContext.cluster().inventory()::latest).toList();
+    }
+
+    /// Shows the end of those that have not failed.
+    Step done(String what, Predicate<Machine> chosen) {
+        return batch ->
+                batch.machines(chosen.and(batch::isSound))
+                        .forEach(each -> progress.done(each.name(), what));
+    }
+}

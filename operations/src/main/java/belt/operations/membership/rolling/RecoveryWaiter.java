@@ -1,0 +1,180 @@
+package belt.operations.membership.rolling;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.Outcome;
+import belt.core.RandomId;
+import belt.model.NodeSpec;
+import belt.model.Reachability;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Waits until machines that were down have recovered.
+///
+/// @param clusterContext the cluster
+/// @param progress shows how far each machine is
+/// @param daemon what becomes of the nodes' beltd
+public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, Daemon daemon) {
+    public enum Daemon {
+        KEPT,
+        /// They get this belt's.
+        UPDATED,
+        /// The same, and one that is up to date starts anew: its heap follows the memory that it finds at its start.
+        RESTARTED
+    }
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
+    ///
+    /// @return machine → why it failed
+    Map<String, BeltException> asNodes(List<Machine> machines) throws InterruptedException {
+        var failed = new LinkedHashMap<String, BeltException>();
+        if (machines.isEmpty()) {
+            return failed;
+        }
+        for (var outcome :
+                new NodeProvisioning(clusterContext, progress)
+                        .keepingVersions(daemon == Daemon.KEPT)
+                        .restarting(daemon == Daemon.RESTARTED)
+                        .provision(machines)) {
+            if (outcome instanceof Outcome.Failed<?>(var name, var problem)) {
+                failed.put(name, problem);
+            }
+        }
+        return failed;
+    }
+
+    /// As {@link #asNodes}, and waits until the cluster reports them ready, managers as managers.
+    ///
+    /// @param machines members of the cluster
+    Map<String, BeltException> asMembers(List<Machine> machines) throws InterruptedException {
+        Map<String, BeltException> failed = asNodes(machines);
+        var waiting = new HashSet<String>();
+        machines.stream()
+                .map(Machine::name)
+                .filter(name -> !failed.containsKey(name))
+                .forEach(waiting::add);
+        Apis apis = Apis.of(clusterContext);
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        while (!waiting.isEmpty() && !deadline.passed()) {
+            clusterContext.interrupts().check();
+            waiting.removeAll(ready(apis));
+            if (!waiting.isEmpty()) {
+                Set<String> locked =
+                        locked(
+                                apis,
+                                machines.stream()
+                                        .filter(each -> waiting.contains(each.name()))
+                                        .toList());
+                waiting.forEach(name ->
+                        progress.state(
+                                name,
+                                locked.contains(name)
+                                        ? "is locked, waiting for: belt --host "
+                                                + name
+                                                + " docker swarm unlock"
+                                        : "waiting for its node to be ready"));
+                Deadline.in(POLL_INTERVAL)
+                        .await(POLL_INTERVAL, clusterContext.interrupts()::requested);
+            }
+        }
+        waiting.forEach(name ->
+                failed.put(
+                        name,
+                        new BeltException.StillRunning(
+                                OperateProblem.NOT_READY,
+                                name + " runs again, and its node is not ready yet")));
+        return failed;
+    }
+
+    /// As {@link #asMembers}, for nodes whose containers run on while beltd restarts. The leader is told, so that it does not
+    /// replace their tasks if the start is slow.
+    Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
+        String restart = RandomId.next();
+        label(machines, spec -> spec.withLabel(NodeLabels.RESTARTING, restart));
+        Map<String, BeltException> failed = asMembers(machines);
+        label(machines, spec -> spec.withoutLabel(NodeLabels.RESTARTING));
+        return failed;
+    }
+
+    /// The update continues without the label, which also expires by itself.
+    private void label(List<Machine> machines, UnaryOperator<NodeSpec> edit)
+            throws InterruptedException {
+        if (machines.isEmpty()) {
+            return;
+        }
+        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        try {
+            Apis apis = Apis.of(clusterContext);
+            ClusterClient client = apis.manager().client();
+            for (NodeSummary node : MachineNodes.of(client.nodes().list()).values()) {
+                if (names.contains(node.hostname())) {
+                    client.nodes().change(node.id(), edit);
+                }
+            }
+        } catch (BeltException e) {
+            clusterContext
+                    .out()
+                    .detail(
+                            "label "
+                                    + NodeLabels.RESTARTING
+                                    + " was not changed: "
+                                    + e.getMessage());
+        }
+    }
+
+    /// Names of machines that are nodes of the cluster; none if it does not answer.
+    Set<String> members() throws InterruptedException {
+        var names = new HashSet<String>();
+        try {
+            Apis apis = Apis.of(clusterContext);
+            apis.manager().client().nodes().list().forEach(node -> names.add(node.hostname()));
+        } catch (BeltException e) {
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+        }
+        return names;
+    }
+
+    private Collection<String> ready(Apis apis) throws InterruptedException {
+        var ready = new HashSet<String>();
+        try {
+            for (NodeSummary node : apis.manager().client().nodes().list()) {
+                NodeSummary.Standing standing = node.standing();
+                boolean back =
+                        standing == null || standing.reachability() == Reachability.REACHABLE;
+                if (node.ready() && back) {
+                    ready.add(node.hostname());
+                }
+            }
+        } catch (BeltException.Unreachable e) {
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+        }
+        return ready;
+    }
+
+    private static Set<String> locked(Apis apis, List<Machine> machines)
+            throws InterruptedException {
+        return apis.answering(machines).stream()
+                .filter(each -> each.standing().locked())
+                .map(each -> each.machine().name())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,28 @@
+package belt.operations.membership.tracking;
+
+import belt.core.ProblemCode;
+
+/// Why an operation is not followed or cancelled.
+public enum OperationProblem implements ProblemCode {
+    UNKNOWN("operation.unknown", "Look for its id with belt op ls"),
+    FAILED("operation.failed", "Run its command again: belt op ls shows it"),
+    NOT_CANCELLABLE("operation.not-cancellable", "Wait for its end with belt op attach");
+
+    private final String id;
+    private final String fix;
+
+    OperationProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}
