@@ -57,7 +57,7 @@ import belt.cli.term.Interrupts;
 import belt.cli.term.Io;
 import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
-import belt.operations.access.mirror.FolderRefresh;
+import belt.operations.access.AccessWiring;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.History;
@@ -245,7 +245,7 @@ public final class Belt {
     private static void refresh(Call call) throws InterruptedException {
         Optional<ClusterState> cluster = call.workspace().findCurrent(call.find(Globals.CONTEXT));
         if (cluster.filter(ClusterState::isShared).isPresent()) {
-            FolderRefresh.run(call.invocation(), cluster.get());
+            new AccessWiring(call.invocation(), cluster.get()).folderRefresh().run();
         }
     }
 

@@ -18,6 +18,7 @@ import belt.core.Bytes;
 import belt.core.StopRequest;
 import belt.core.testkit.Ports;
 import belt.daemon.testkit.Await;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -368,7 +369,7 @@ class SharedFolderTest {
         try (var connections = new Connections()) {
             Invocation invocation = invocation("owner", connections);
             ClusterContext context = ClusterContext.of(invocation, invocation.cluster());
-            ClusterLock lock = ClusterLock.take(context, "test");
+            ClusterLock lock = new AccessWiring(context).locks().take("test");
             api.mirror()
                     .lease(
                             "other",

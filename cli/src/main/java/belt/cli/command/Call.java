@@ -10,6 +10,7 @@ import belt.cli.term.TerminalPrompt;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;
@@ -190,7 +191,7 @@ public record Call(
 
     /// The APIs of the cluster to work on.
     public Apis apis() {
-        return Apis.of(invocation(), cluster());
+        return new AccessWiring(invocation(), cluster()).apis();
     }
 
     @Override

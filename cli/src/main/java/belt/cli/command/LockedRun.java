@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Exclusive;
@@ -56,8 +57,8 @@ public final class LockedRun implements Exclusive {
         try (var _ = continuation == null ? null : call.interrupts().during(continuation);
                 ClusterLock lock =
                         planned
-                                ? ClusterLock.take(cluster, holder)
-                                : ClusterLock.takeToPlan(cluster, holder)) {
+                                ? new AccessWiring(cluster).locks().take(holder)
+                                : new AccessWiring(cluster).locks().takeToPlan(holder)) {
             if (deliversKeys) {
                 lock.keysDelivered();
             }
@@ -67,11 +68,11 @@ public final class LockedRun implements Exclusive {
 
     /// Copies the folder into a new cluster.
     public void publishMirror() throws InterruptedException {
-        ClusterLock.publish(cluster, holder);
+        new AccessWiring(cluster).locks().publish(holder);
     }
 
     /// Replaces a restored cluster's copy of the folder.
     public void replaceMirror() throws InterruptedException {
-        ClusterLock.replaceMirror(cluster, holder);
+        new AccessWiring(cluster).locks().replaceMirror(holder);
     }
 }

@@ -2,8 +2,8 @@ package belt.cli.command;
 
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.function.Predicate;
 
@@ -48,13 +48,14 @@ public record RelocationGuard(Call call, Relocation relocation) {
                     if (!call.planning()) {
                         throw refusal;
                     }
-                    Risks.refused(
-                            call.invocation(),
-                            refusal.getMessage()
-                                    + "; "
-                                    + refusal.detail().orElseThrow()
-                                    + " "
-                                    + refusal.remedy().orElseThrow());
+                    new WorkspaceWiring(call.invocation())
+                            .risks()
+                            .refused(
+                                    refusal.getMessage()
+                                            + "; "
+                                            + refusal.detail().orElseThrow()
+                                            + " "
+                                            + refusal.remedy().orElseThrow());
                 });
         ask();
     }
@@ -64,7 +65,10 @@ public record RelocationGuard(Call call, Relocation relocation) {
         if (call.planning() || !call.prompt().accepts(Risk.DATA_LOSS)) {
             relocation
                     .findLoss()
-                    .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.DATA_LOSS));
+                    .ifPresent(loss ->
+                            new WorkspaceWiring(call.invocation())
+                                    .risks()
+                                    .accept(loss, Risk.DATA_LOSS));
         }
     }
 

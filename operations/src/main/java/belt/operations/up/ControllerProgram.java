@@ -5,6 +5,7 @@ import belt.core.Sha256;
 import belt.core.shell.ShellScript;
 import belt.core.tar.TarOutput;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.membership.join.JoinUserData;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -106,7 +107,7 @@ final class ControllerProgram {
             Path archive = Files.createTempFile("belt-autoscale-", ".tar");
             try {
                 write(new BufferedOutputStream(Files.newOutputStream(archive)));
-                SshClient ssh = new ClusterSsh(context).client(managers);
+                SshClient ssh = new AccessWiring(context).ssh().client(managers);
                 for (Machine manager : managers) {
                     progress.note("copying the controller to " + manager.name());
                     try (SshSession session = ssh.connect(ClusterSsh.target(manager))) {

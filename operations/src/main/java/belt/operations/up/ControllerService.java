@@ -16,6 +16,7 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.credential.CredentialFinder;
@@ -66,13 +67,13 @@ final class ControllerService {
     /// What a provider reads from its environment here, with the secrets of its account.
     private Map<String, String> variables(Group group) throws InterruptedException {
         ProviderType type = Providers.require(group.machines().provider(), context.environment());
-        var options = new HashMap<>(context.options(type.name()));
+        var options = new HashMap<>(context.providers().options(type.name()));
         options.putAll(group.machines().options());
         Credentials found =
                 new CredentialFinder(context.environment())
                         .find(
                                 type,
-                                Optional.ofNullable(options.get(ClusterContext.ACCOUNT))
+                                Optional.ofNullable(options.get(ClusterProviders.ACCOUNT))
                                         .filter(name -> !name.isEmpty()));
         if (Providers.builtIn(type.name()).isEmpty()
                 || found.secrets().isEmpty() && !options.containsKey("instance-credentials")) {

@@ -100,7 +100,8 @@ public final class CpuCheck {
             return known;
         }
         int cpus = 0;
-        try (MachineProvider provider = clusterContext.open(group.provider(), group.options())) {
+        try (MachineProvider provider =
+                clusterContext.providers().open(group.provider(), group.options())) {
             MachineSize size = provider.size(group.size());
             cpus = size.memoryBytes() == 0 ? 0 : size.cpus(); // unknown for own servers
         } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {

@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
@@ -100,7 +101,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// Opens the ports that the cluster has chosen, once the services exist.
     void openChosenPorts(String provider) throws InterruptedException {
-        openChosenPorts(provider, live(Apis.of(clusterContext)));
+        openChosenPorts(provider, live(new AccessWiring(clusterContext).apis()));
     }
 
     void openChosenPorts(String provider, Map<String, List<PublishedPort>> live)
@@ -116,7 +117,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
     /// Updates the folder's record where a firewall already has the right rules, so that new regions get them too. Changes no firewall.
     void recordExisting() throws InterruptedException {
         var kept = new KeptRules(clusterContext);
-        Map<String, List<PublishedPort>> live = live(Apis.of(clusterContext));
+        Map<String, List<PublishedPort>> live = live(new AccessWiring(clusterContext).apis());
         for (String provider : providers()) {
             List<FirewallRule> wanted = wanted(provider, live);
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)

@@ -6,6 +6,7 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.membership.join.SiteSurvey;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -21,7 +22,7 @@ import java.util.Set;
 public final class FileSites {
     /// The options that say whose machines a provider lists.
     private static final List<String> ACCOUNT =
-            List.of(ClusterContext.ACCOUNT, "profile", "endpoint", "api-url");
+            List.of(ClusterProviders.ACCOUNT, "profile", "endpoint", "api-url");
 
     private FileSites() {}
 
@@ -56,7 +57,7 @@ public final class FileSites {
                     group.manager());
             if (made.size() < group.names().size()) {
                 try (MachineProvider provider =
-                        clusterContext.open(group.provider(), group.options())) {
+                        clusterContext.providers().open(group.provider(), group.options())) {
                     survey.addPlanned(
                             provider,
                             CreateRequest.of(

@@ -2,11 +2,11 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.model.group.GroupLabels;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.applications.group.GroupStatus;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -25,9 +25,10 @@ public final class GroupsPart {
         return file.rules().groups().isEmpty()
                 ? file
                 : file.sized(
-                        MachineOperations.refreshed(context, save).stream()
-                                .map(Machine::name)
-                                .collect(Collectors.toSet()));
+                        new WorkspaceWiring(context)
+                                .listing().refreshed(save).stream()
+                                        .map(Machine::name)
+                                        .collect(Collectors.toSet()));
     }
 
     static List<UpStep> steps(ClusterFile file, CurrentState now, ClusterContext context)
@@ -39,7 +40,8 @@ public final class GroupsPart {
                                 rules,
                                 now.nodes().isEmpty()
                                         ? Map.of()
-                                        : Apis.of(context)
+                                        : new AccessWiring(context)
+                                                .apis()
                                                 .manager()
                                                 .client()
                                                 .cluster()

@@ -2,12 +2,12 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.join.Joiner;
-import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;

@@ -52,7 +52,8 @@ public final class NamesakeCheck {
                         invocation,
                         invocation.workspace().planned(name),
                         new ClusterConfig(group.provider(), Map.of()));
-        try (MachineProvider provider = context.open(group.provider(), group.options())) {
+        try (MachineProvider provider =
+                context.providers().open(group.provider(), group.options())) {
             return provider.list(Selection.cluster()).stream()
                     .filter(machine -> machine.cluster().equals(name))
                     .toList();

@@ -23,7 +23,7 @@ final class PlannedSites {
                         CreateRequest.of(
                                 names, MachineSpec.of(group.size(), "").withRegion(group.region()));
                 try (MachineProvider provider =
-                        clusterContext.open(group.provider(), group.options())) {
+                        clusterContext.providers().open(group.provider(), group.options())) {
                     sites.addAll(provider.sites(request));
                 } catch (BeltException e) {
                     clusterContext.out().detail(group.provider() + ": " + e.getMessage());

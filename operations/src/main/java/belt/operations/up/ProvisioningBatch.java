@@ -2,8 +2,8 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.operations.Progress;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.PortTunnel;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -105,7 +106,7 @@ public final class PublishedPorts {
         if (own.isEmpty()) {
             return new Result(direct.await(TIMEOUT), false);
         }
-        var ssh = new ClusterSsh(clusterContext);
+        var ssh = new AccessWiring(clusterContext).ssh();
         try (PortTunnel tunnel = PortTunnel.open(ssh, machine, own.get(), port)) {
             PortProbe.Answer there = new PortProbe(PortTunnel.HOST, tunnel.port()).await(TIMEOUT);
             PortProbe.Answer here = direct.await(Duration.ZERO);

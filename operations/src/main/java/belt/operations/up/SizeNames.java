@@ -19,7 +19,7 @@ final class SizeNames {
         for (ClusterFile.Machines group : file.machines()) {
             if (currentState.machines().values().stream().anyMatch(each -> differs(group, each))) {
                 try (MachineProvider provider =
-                        clusterContext.open(group.provider(), group.options())) {
+                        clusterContext.providers().open(group.provider(), group.options())) {
                     names.put(group, provider.size(group.size()).text());
                 }
             }

@@ -10,8 +10,8 @@ import belt.core.Outcome;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -40,7 +40,7 @@ public final class StateReader {
     public static CurrentState currentState(
             ClusterFile file, boolean hello, ClusterContext clusterContext, Apis apis, boolean save)
             throws InterruptedException {
-        List<Machine> machines = MachineOperations.refreshed(clusterContext, save);
+        List<Machine> machines = new WorkspaceWiring(clusterContext).listing().refreshed(save);
         List<Machine> active =
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)

@@ -5,6 +5,7 @@ import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.MachineOrder;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -17,8 +18,7 @@ import java.util.Set;
 record UnfinishedOrders(CreationOperations creations, MachineOperations creator) {
     /// Whether an interrupted create on this host left it behind. A cloud's new machine is bought, and starts by itself.
     static boolean isHalfMade(Machine machine) {
-        return machine.state() == MachineState.NEW
-                && MachineOperations.isInstant(machine.provider());
+        return machine.state() == MachineState.NEW && MachineListing.isInstant(machine.provider());
     }
 
     /// Orders of other commands lose only the names that the file has.

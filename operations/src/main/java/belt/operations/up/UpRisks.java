@@ -10,6 +10,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.member.Outage;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -59,7 +60,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         if (removed.isEmpty()) {
             return NONE;
         }
-        Managers managers = Managers.of(clusterContext);
+        Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
         return new UpRisks(
                 new Outage(clusterContext, managers, removed).ofRemoval(),
                 managers.lossWithout(removed));

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.data.volume.ClaimReassigner;
@@ -8,11 +9,11 @@ import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.JoinUserData;
-import belt.operations.membership.member.NodeChanges;
-import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.member.NodeCleanup;
 import belt.operations.membership.rolling.RollingNodeUpdate;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.state.Inventory;
@@ -46,7 +47,7 @@ public final class UpWiring {
             ComposePart compose,
             OperationRecorder recorder,
             Supplier<Progress> display) {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         return new UpRunner(
                 progress -> target(file, compose, recorder.command(), progress),
                 compose,
@@ -59,7 +60,7 @@ public final class UpWiring {
 
     private UpTarget target(
             ClusterFile file, ComposePart compose, String again, Progress progress) {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         Inventory inventory = context.cluster().inventory();
         var nodes = new NodeChanges(context, apis);
         return new UpTarget(

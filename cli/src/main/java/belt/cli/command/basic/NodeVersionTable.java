@@ -3,6 +3,7 @@ package belt.cli.command.basic;
 import belt.cli.command.Call;
 import belt.cli.command.Exit;
 import belt.cli.output.View;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.NodeVersions;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
@@ -21,7 +22,9 @@ final class NodeVersionTable {
                 clusterContext.cluster().inventory().machines().stream()
                         .filter(machine -> Nodes.isNode(clusterContext.cluster(), machine))
                         .toList();
-        List<NodeVersions> all = NodeVersions.of(clusterContext, machines);
+        List<NodeVersions> all =
+                NodeVersions.of(
+                        new AccessWiring(clusterContext).apis(), clusterContext.limits(), machines);
         call.out().list(view(), all);
         return all.stream().allMatch(each -> each.problem().isEmpty())
                 ? Exit.DONE

@@ -7,12 +7,12 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.certificate.CertificateInspector;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.certificate.CertificateStatus;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -37,8 +37,10 @@ final class CertRenew implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> nodes = CertStatus.nodes(call, clusterContext);
         List<CertificateStatus> bad =
-                new CertificateInspector(clusterContext)
-                        .recorded(nodes).stream().filter(each -> !each.good()).toList();
+                new AccessWiring(clusterContext)
+                        .certificates().recorded(nodes).stream()
+                                .filter(each -> !each.good())
+                                .toList();
         boolean client =
                 bad.stream().anyMatch(each -> each.kind() == CertificateStatus.Kind.CLIENT);
         List<Machine> due = call.arguments().isEmpty() ? due(nodes, bad) : nodes;

@@ -7,8 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.core.ShellWords;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.certificate.CertificateInspector;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.certificate.CertificateStatus;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
@@ -57,7 +56,7 @@ final class CertStatus implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> machines = nodes(call, clusterContext);
-        var inspector = new CertificateInspector(clusterContext);
+        var inspector = new AccessWiring(clusterContext).certificates();
         List<CertificateStatus> all =
                 live ? inspector.presented(machines) : inspector.recorded(machines);
         call.out().list(view(call.io().clock()), all);
@@ -88,7 +87,7 @@ final class CertStatus implements Command {
     static List<Machine> nodes(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         if (!call.arguments().isEmpty()) {
-            return NodeSelection.of(call.invocation(), call.arguments());
+            return new AccessWiring(call.invocation()).selection().of(call.arguments());
         }
         return Nodes.all(clusterContext.cluster());
     }

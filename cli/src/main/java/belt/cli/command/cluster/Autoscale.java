@@ -8,7 +8,7 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
-import belt.operations.access.mirror.OwnNodeFolder;
+import belt.operations.access.AccessWiring;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.up.autoscale.GroupController;
 import belt.operations.up.clusterfile.Group;
@@ -36,7 +36,7 @@ final class Autoscale implements Command {
     public int run(Call call) throws InterruptedException {
         if (call.io().variable(GroupLabels.OWN_NODE).isPresent()
                 && call.workspace().clusters().isEmpty()) {
-            OwnNodeFolder.fill(call.invocation());
+            new AccessWiring(call.invocation()).ownNodeFolder().fill();
         }
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules =

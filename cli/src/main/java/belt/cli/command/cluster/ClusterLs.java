@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.state.ClusterState;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ final class ClusterLs implements Command {
             return known;
         }
         try {
-            Apis apis = Apis.watching(call.invocation(), cluster);
+            Apis apis = new AccessWiring(call.invocation(), cluster).watchingApis();
             List<NodeSummary> nodes = apis.manager().client().nodes().list();
             return new Row(
                     known.name(),

@@ -12,6 +12,7 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.StateProblem;
@@ -64,7 +65,8 @@ final class ClusterRm implements Command {
 
     private static void requireEmpty(ClusterContext clusterContext) {
         String name = clusterContext.cluster().name();
-        List<Machine> machines = MachineOperations.look(clusterContext, false).machines();
+        List<Machine> machines =
+                new WorkspaceWiring(clusterContext).listing().look(false).machines();
         if (!machines.isEmpty()) {
             throw new BeltException.Refused(
                             StateProblem.CLUSTER_IN_USE,

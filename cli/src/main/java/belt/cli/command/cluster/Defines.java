@@ -1,7 +1,7 @@
 package belt.cli.command.cluster;
 
 import belt.core.BeltException;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
@@ -20,7 +20,7 @@ public final class Defines {
         var map = new LinkedHashMap<String, String>();
         parse(type.name(), words)
                 .forEach((key, value) -> {
-                    if (!key.equals(ClusterContext.ACCOUNT)) {
+                    if (!key.equals(ClusterProviders.ACCOUNT)) {
                         ProviderOptions.keyOf(type, key);
                     }
                     map.put(key, value);

@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.cli.output.View;
 import belt.cli.term.FullScreen;
 import belt.client.ClusterOverview.Node;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.dashboard.BoardFeed;
@@ -48,7 +49,7 @@ final class Dashboard implements Command {
     public int run(Call call) throws InterruptedException {
         if (call.find(web).isPresent()) {
             int port = WebDashboard.port(call.find(web).get());
-            Apis apis = Apis.watching(call.invocation().silent(), call.cluster());
+            Apis apis = new AccessWiring(call.invocation().silent(), call.cluster()).watchingApis();
             try (BoardFeed feed = BoardFeed.start(call.invocation());
                     WebDashboard server =
                             WebDashboard.start(

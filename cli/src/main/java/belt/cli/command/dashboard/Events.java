@@ -13,6 +13,7 @@ import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.group.GroupLabels;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.dashboard.EventFeed;
 import belt.operations.diagnosis.dashboard.EventText;
@@ -65,7 +66,7 @@ final class Events implements Command {
         var span =
                 new EventStream.Span(
                         TimeOption.find(call, since, now), TimeOption.find(call, until, now));
-        Apis apis = Apis.watching(call.invocation(), call.cluster());
+        Apis apis = new AccessWiring(call.invocation()).watchingApis();
         var feed = new EventFeed(apis);
         Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
         Consumer<Instant> gap =

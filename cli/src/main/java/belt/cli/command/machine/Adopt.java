@@ -9,16 +9,16 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Words;
-import belt.operations.access.mirror.FolderRefresh;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ManagerLogin;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.access.ssh.AdminKeys;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.data.backup.BackupFile;
 import belt.operations.data.backup.ClusterBackup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -89,7 +89,9 @@ final class Adopt implements Command {
                     call,
                     manager.get()
                             .fetch(
-                                    call.invocation(),
+                                    folder -> new AccessWiring(call.invocation(), folder).routes(),
+                                    call.invocation().environment(),
+                                    call.invocation().limits().timeout(),
                                     call.find(sshKey)
                                             .map(call.io().environment()::path)
                                             .orElse(null)));
@@ -147,7 +149,9 @@ final class Adopt implements Command {
                     ClusterState cluster = copy.writeOwn(call.workspace(), call.io().clock());
                     new ClusterKeys(cluster, call.io().clock())
                             .ensureClientCertificate(System.getProperty("user.name", "operator"));
-                    FolderRefresh.run(call.invocation(), cluster); // a backup may be old
+                    new AccessWiring(call.invocation(), cluster)
+                            .folderRefresh()
+                            .run(); // a backup may be old
                     if (cluster.read(AdminKeys.KEYS).isPresent()) {
                         call.out()
                                 .warn(
@@ -173,7 +177,7 @@ final class Adopt implements Command {
         String from = driver.isEmpty() ? clusterContext.config().driver() : driver;
         return LockedRun.toPlan(call, clusterContext, "adopt")
                 .get(() -> {
-                    try (MachineProvider provider = clusterContext.open(from)) {
+                    try (MachineProvider provider = clusterContext.providers().open(from)) {
                         List<Machine> seen = provider.list(Selection.cluster());
                         var known = new LinkedHashMap<String, Machine>();
                         clusterContext
@@ -209,7 +213,7 @@ final class Adopt implements Command {
                                 .list(
                                         MachineTable.view(clusterContext.cluster()),
                                         List.copyOf(fresh.values()));
-                        new ClusterSsh(clusterContext).pin(fresh.values());
+                        new MachineHostKeys(clusterContext.cluster()).pin(fresh.values());
                         sayWhatLacks(call, clusterContext.cluster());
                         return true;
                     }

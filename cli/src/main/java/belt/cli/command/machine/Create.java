@@ -15,6 +15,7 @@ import belt.core.ShellWords;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.machine.AfterCreation;
@@ -125,9 +126,10 @@ final class Create implements Command {
                                 type,
                                 desired.machineOrder(call, clusterContext, call.has(bare)),
                                 false);
-        try (MachineProvider provider = clusterContext.open(type.name(), machineOrder.options())) {
+        try (MachineProvider provider =
+                clusterContext.providers().open(type.name(), machineOrder.options())) {
             CreatePlan plan = provider.plan(machineOrder.request());
-            PlanInputs.add(clusterContext.options(type.name()));
+            PlanInputs.add(clusterContext.providers().options(type.name()));
             NodeBundles.of(call.io().environment()).requireFit(plan);
             print(call, type, plan);
             sayOtherSizes(call, provider, machineOrder, plan);
@@ -161,7 +163,7 @@ final class Create implements Command {
         var managers =
                 call.has(bare)
                         ? Managers.NONE
-                        : Managers.ofSome(call.invocation(), clusterContext.cluster());
+                        : new MachinesWiring(clusterContext).managerSearch().some();
         boolean members = managers.nodesOf(Set.copyOf(names)).size() == names.size();
         List<String> written = call.arguments().subList(1, call.arguments().size());
         return managers.findLeader()
@@ -265,8 +267,9 @@ final class Create implements Command {
                                         clusterContext, progress, finishes::firstBoot);
                         List<Creation> earlier = creations.finishFor(machineOrder);
                         try (MachineProvider provider =
-                                clusterContext.open(
-                                        type.name(), machineOrder.options(), progress)) {
+                                clusterContext
+                                        .providers()
+                                        .open(type.name(), machineOrder.options(), progress)) {
                             Account account = provider.check();
                             creations.amend(machineOrder, provider, earlier);
                             CreatePlan plan = creations.plan(machineOrder, provider);
@@ -316,7 +319,9 @@ final class Create implements Command {
         CreateRequest request = machineOrder.request();
         MachineSpec asked = request.spec();
         if (asked.userData().isEmpty()) {
-            asked = asked.withUserData(clusterContext.userData(type, machineOrder.options()));
+            asked =
+                    asked.withUserData(
+                            clusterContext.providers().userData(type, machineOrder.options()));
         }
         MachineSpec spec =
                 new JoinUserData(clusterContext, progress)

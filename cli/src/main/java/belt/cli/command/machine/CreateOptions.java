@@ -7,9 +7,8 @@ import belt.core.TextFile;
 import belt.operations.machines.machine.AddressRange;
 import belt.operations.machines.machine.MachineOrder;
 import belt.operations.machines.machine.OperatorAddress;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.cluster.CreatorLabel;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -110,7 +109,7 @@ final class CreateOptions {
     /// @param bare whether the machines stay what their provider makes
     MachineOrder machineOrder(Call call, ClusterContext clusterContext, boolean bare) {
         String provider = provider(call, clusterContext);
-        var options = new HashMap<>(clusterContext.options(provider));
+        var options = new HashMap<>(clusterContext.providers().options(provider));
         options.putAll(call.get(define));
         if (call.values().given(adminCidr)) {
             options.put(
@@ -126,14 +125,14 @@ final class CreateOptions {
         if (bare) {
             labels.put(MachineLabels.BARE, "true");
         }
-        String key = ClusterKeys.of(clusterContext).sshPublicKey();
+        String key = new WorkspaceWiring(clusterContext).keys().sshPublicKey();
         List<String> regions = call.get(region);
         MachineSpec spec =
                 MachineSpec.of(call.argument(0), key)
                         .withRegion(regions.size() == 1 ? regions.getFirst() : "")
                         .withImage(call.find(image).orElse(""))
                         .withUserData(call.find(userData).map(file -> read(call, file)).orElse(""))
-                        .withLabels(CreatorLabel.sign(labels, provider, clusterContext));
+                        .withLabels(clusterContext.providers().withCreator(labels, provider));
         var request =
                 new CreateRequest(names(call), spec, regions.size() > 1 ? regions : List.of());
         return new MachineOrder(provider, request, options, "create", Map.of());

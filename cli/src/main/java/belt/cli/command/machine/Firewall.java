@@ -10,13 +10,14 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.FirewallChange;
 import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.machine.AddressRange;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.OperatorAddress;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -92,7 +93,7 @@ final class Firewall implements Command {
             var parts = new ArrayList<Part>();
             for (ProviderType type : types) {
                 List<String> ranges = ranges(call, clusterContext, type, types.size() > 1);
-                providers.add(clusterContext.open(type.name()));
+                providers.add(clusterContext.providers().open(type.name()));
                 var firewall =
                         new ClusterFirewall(
                                 clusterContext,
@@ -161,7 +162,7 @@ final class Firewall implements Command {
             throws InterruptedException {
         if (apply && call.access().writes() && new SiteRules(clusterContext).exist()) {
             LockedRun.toPlan(call, clusterContext, "firewall apply")
-                    .run(() -> MachineOperations.refreshed(clusterContext, true));
+                    .run(() -> new WorkspaceWiring(clusterContext).listing().refreshed(true));
         }
     }
 
@@ -177,7 +178,7 @@ final class Firewall implements Command {
     /// The providers of the cluster's machines that have a firewall.
     private static List<ProviderType> types(ClusterContext clusterContext) {
         var names = new LinkedHashSet<String>();
-        names.add(clusterContext.provider().name());
+        names.add(clusterContext.providers().defaultType().name());
         clusterContext
                 .cluster()
                 .inventory()
@@ -189,7 +190,7 @@ final class Firewall implements Command {
                         .filter(type -> type.can(Capability.FIREWALL))
                         .toList();
         if (types.isEmpty()) {
-            throw Capability.FIREWALL.missing(clusterContext.provider());
+            throw Capability.FIREWALL.missing(clusterContext.providers().defaultType());
         }
         return types;
     }
@@ -201,7 +202,8 @@ final class Firewall implements Command {
             return call.get(adminCidr).stream().map(AddressRange::written).toList();
         }
         OperatorAddress.Seen seen =
-                new OperatorAddress(clusterContext).find(type, clusterContext.options(type.name()));
+                new OperatorAddress(clusterContext)
+                        .find(type, clusterContext.providers().options(type.name()));
         if (seen.ranges().isEmpty()) {
             throw new BeltException.InvalidInput(
                             RequestProblem.BAD_VALUE,
@@ -228,7 +230,7 @@ final class Firewall implements Command {
             return Optional.empty();
         }
         try {
-            Apis apis = Apis.of(clusterContext);
+            Apis apis = new AccessWiring(clusterContext).apis();
             return Optional.of(apis.manager().client().nodes().list());
         } catch (BeltException e) {
             call.out()

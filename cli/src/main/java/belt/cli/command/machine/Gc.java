@@ -15,9 +15,9 @@ import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterState;
@@ -109,7 +109,7 @@ final class Gc implements Command {
         Map<String, Instant> expired = expired(clusterContext, now);
         var found = new ArrayList<Machine>();
         ProviderType type;
-        try (MachineProvider provider = clusterContext.open(name)) {
+        try (MachineProvider provider = clusterContext.providers().open(name)) {
             type = provider.type();
             for (Machine machine : provider.list(Selection.everythingOfBelt())) {
                 boolean ours = clusters.contains(machine.cluster()) || call.has(strangers);
@@ -189,7 +189,8 @@ final class Gc implements Command {
                 .continuedBy("belt gc")
                 .run(() -> {
                     try (Progress progress = call.progress("gc");
-                            MachineProvider provider = clusterContext.open(name, progress)) {
+                            MachineProvider provider =
+                                    clusterContext.providers().open(name, progress)) {
                         progress.expect(orphans.size());
                         for (List<Machine> machines : byCluster.values()) {
                             call.interrupts().check();

@@ -7,11 +7,11 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.FolderRefresh;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.access.AccessWiring;
 import belt.operations.membership.join.MachinesInProgress;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.state.Journal;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -39,18 +39,14 @@ final class Ls implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        MachineOperations.Look look =
+        MachineListing.Look look =
                 call.has(refresh)
                         ? refreshed(call, clusterContext)
-                        : MachineOperations.shown(clusterContext);
+                        : new WorkspaceWiring(clusterContext).listing().shown();
         List<Machine> machines = look.machines();
         if (!call.arguments().isEmpty()) {
             machines =
-                    NodeSelection.among(
-                            call.invocation(),
-                            clusterContext.cluster(),
-                            call.arguments(),
-                            machines);
+                    new AccessWiring(clusterContext).selection().among(call.arguments(), machines);
         }
         MachinesInProgress machinesInProgress = MachinesInProgress.of(clusterContext);
         var rows = new ArrayList<>(machines);
@@ -69,7 +65,7 @@ final class Ls implements Command {
         }
         if (!call.has(refresh)
                 && !machines.isEmpty()
-                && FolderRefresh.isInDoubt(call.invocation(), clusterContext.cluster())) {
+                && new AccessWiring(clusterContext).folderRefresh().isInDoubt()) {
             call.out()
                     .warn(
                             "no manager answers, so this may lack what other operators did: belt ls --refresh asks the providers");
@@ -90,9 +86,9 @@ final class Ls implements Command {
                 .build();
     }
 
-    private static MachineOperations.Look refreshed(Call call, ClusterContext clusterContext)
+    private static MachineListing.Look refreshed(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         return LockedRun.toPlan(call, clusterContext, "ls --refresh")
-                .get(() -> MachineOperations.look(clusterContext, true));
+                .get(() -> new WorkspaceWiring(clusterContext).listing().look(true));
     }
 }

@@ -10,13 +10,12 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.operations.Progress;
-import belt.operations.access.api.Managers;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.machine.AfterCreation;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.join.Finishes;
 import belt.operations.membership.join.JoinFinish;
 import belt.operations.membership.tracking.ClusterOperation;
@@ -24,6 +23,7 @@ import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Risk;
 import belt.provider.Machine;
 import java.util.Collection;
@@ -134,7 +134,11 @@ final class Resume implements Command {
 
     /// They know of an upgrade that was cut short, on whatever host it ran.
     private static List<NodeSummary> nodes(Call call) throws InterruptedException {
-        return Managers.ofSome(call.invocation(), call.cluster()).nodes().orElse(List.of());
+        return new MachinesWiring(call.invocation())
+                .managerSearch()
+                .some()
+                .nodes()
+                .orElse(List.of());
     }
 
     private void resume(Call call, ClusterContext clusterContext, Creation creation)

@@ -12,15 +12,18 @@ import belt.client.NodeSummary;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.member.MemberRemoval;
 import belt.operations.membership.member.NodeCleanup;
 import belt.operations.membership.member.Outage;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineListing;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -55,11 +58,10 @@ final class Rm implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        MachineOperations.Look look = MachineOperations.look(clusterContext, false);
+        MachineListing.Look look = new WorkspaceWiring(clusterContext).listing().look(false);
         List<Machine> all = look.machines();
         List<Machine> chosen =
-                NodeSelection.among(
-                        call.invocation(), clusterContext.cluster(), call.arguments(), all);
+                new AccessWiring(clusterContext).selection().among(call.arguments(), all);
         return Execution.of(call, chosen, machine -> planned(machine, look))
                 .noting(() -> confirmed(call, clusterContext, chosen, look))
                 .run(() -> {
@@ -127,11 +129,12 @@ final class Rm implements Command {
             Call call,
             ClusterContext clusterContext,
             List<Machine> chosen,
-            MachineOperations.Look look)
+            MachineListing.Look look)
             throws InterruptedException {
         boolean whole = chosen.size() == look.machines().size();
         Set<String> names = chosen.stream().map(Machine::name).collect(Collectors.toSet());
-        Managers managers = whole ? Managers.NONE : Managers.of(call.invocation(), call.cluster());
+        Managers managers =
+                whole ? Managers.NONE : new MachinesWiring(call.invocation()).managerSearch().all();
         managers.toleranceAfter(names).ifPresent(call.out()::say);
         var guard =
                 new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval());
@@ -146,7 +149,8 @@ final class Rm implements Command {
                 managers.nodes().isPresent()
                         ? managers.lossAfter(names)
                         : managers.doubtAbout(existing);
-        loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
+        loss.ifPresent(what ->
+                new WorkspaceWiring(call.invocation()).risks().accept(what, Risk.LOSE_QUORUM));
         return new Removal(loss.isPresent() ? List.of() : managers.nodesOf(names), guard);
     }
 
@@ -170,13 +174,15 @@ final class Rm implements Command {
                                 + names
                                 + ") with everything on them?";
         if (chosen.size() > MANY) {
-            Risks.confirmTyped(call.invocation(), question, Risk.DATA_LOSS, cluster);
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .confirmTyped(question, Risk.DATA_LOSS, cluster);
         } else {
-            Risks.confirm(call.invocation(), question, Risk.DATA_LOSS);
+            new WorkspaceWiring(call.invocation()).risks().confirm(question, Risk.DATA_LOSS);
         }
     }
 
-    private static PlannedChange planned(Machine machine, MachineOperations.Look look) {
+    private static PlannedChange planned(Machine machine, MachineListing.Look look) {
         String gone = look.vanished().contains(machine.id()) ? "  has vanished already" : "";
         return PlannedChange.remove(
                 "machine", machine.name(), machine.provider() + " " + machine.id() + gone);

@@ -9,8 +9,7 @@ import belt.cli.command.remote.MachineExec;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.ShellWords;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.CommandOutput;
 import belt.operations.access.ssh.Login;
 import belt.operations.access.ssh.OutputGroups;
@@ -60,9 +59,10 @@ final class Ssh implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Login login = Login.parse(call.argument(0));
-        List<Machine> machines = NodeSelection.of(call.invocation(), List.of(login.machines()));
+        List<Machine> machines =
+                new AccessWiring(call.invocation()).selection().of(List.of(login.machines()));
         List<String> command = MachineExec.command(call.arguments());
-        SshClient client = new ClusterSsh(call.invocation(), call.cluster()).client(machines);
+        SshClient client = new AccessWiring(call.invocation()).ssh().client(machines);
         if (command.isEmpty()) {
             if (machines.size() > 1) {
                 throw new BeltException.InvalidInput(
@@ -88,7 +88,12 @@ final class Ssh implements Command {
         RemoteCommand command = RemoteCommand.of(line).within(TIMEOUT);
         int limit = OutputGroups.limit(machines.size());
         List<Outcome<CommandOutput>> outcomes =
-                new SshFanout(call.invocation(), client, 0, login::target)
+                new SshFanout(
+                                call.invocation().limits(),
+                                call.invocation().interrupts(),
+                                client,
+                                0,
+                                login::target)
                         .run(
                                 machines,
                                 (_, session) -> CommandOutput.of(session, command, limit, _ -> {}),

@@ -13,6 +13,7 @@ import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.operations.machines.machine.MachineOperations;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -44,7 +45,7 @@ final class Status implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         if (call.find(wait).isEmpty()) {
-            show(call, MachineOperations.refreshed(clusterContext, false));
+            show(call, new WorkspaceWiring(clusterContext).listing().refreshed(false));
             return Exit.DONE;
         }
         String text = call.find(wait).orElseThrow();
@@ -56,9 +57,13 @@ final class Status implements Command {
                 deadline.await(
                         POLL,
                         () ->
-                                inState(MachineOperations.refreshed(clusterContext, false), wanted)
+                                inState(
+                                                new WorkspaceWiring(clusterContext)
+                                                        .listing()
+                                                        .refreshed(false),
+                                                wanted)
                                         >= count);
-        List<Machine> last = MachineOperations.refreshed(clusterContext, false);
+        List<Machine> last = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         show(call, last);
         if (!reached) {
             int there = (int) inState(last, wanted);

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
@@ -21,7 +22,7 @@ final class MonitorDown implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         var monitor = new MonitorStack(clusterContext, apis.manager().client());
         new MonitorChange(
                         monitor.removal(),

@@ -7,8 +7,8 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
 import belt.cli.output.Result;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackPlan;
@@ -49,8 +49,8 @@ final class MonitorUp implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Machine node = NodeSelection.one(call.invocation(), call.argument(0));
-        Apis apis = Apis.of(clusterContext);
+        Machine node = new AccessWiring(call.invocation()).selection().one(call.argument(0));
+        Apis apis = new AccessWiring(clusterContext).apis();
         var monitor = new MonitorStack(clusterContext, apis.manager().client());
         var database =
                 call.has(influxDb)

@@ -14,6 +14,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.Cause;
 import belt.operations.diagnosis.doctor.Finding;
@@ -55,11 +56,7 @@ final class NetExplain implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Way way =
-                way(
-                        call,
-                        clusterContext,
-                        Apis.watching(call.invocation(), clusterContext.cluster()));
+        Way way = way(call, clusterContext, new AccessWiring(clusterContext).watchingApis());
         if (call.out().structured()) {
             call.out().one(view(), way);
         } else {

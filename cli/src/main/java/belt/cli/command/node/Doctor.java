@@ -9,9 +9,8 @@ import belt.cli.command.Spec;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
 import belt.operations.diagnosis.doctor.Finding;
@@ -48,9 +47,13 @@ final class Doctor implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
-        new CertificateInspector(clusterContext).warnings(machines).forEach(call.out()::warn);
-        Apis apis = Apis.watching(call.invocation(), clusterContext.cluster());
+        List<Machine> machines =
+                new AccessWiring(call.invocation()).selection().orAllNodes(call.arguments());
+        new AccessWiring(clusterContext)
+                .certificates()
+                .warnings(machines)
+                .forEach(call.out()::warn);
+        Apis apis = new AccessWiring(clusterContext).watchingApis();
         var examination = new Examination(clusterContext, apis);
         Diagnosis diagnosis = withTrial(call, apis, examination.runInTurn(machines));
         if (call.arguments().isEmpty() && diagnosis.healthy()) {

@@ -15,12 +15,12 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.firewall.ManagerRules;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineHostKeys;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -177,7 +177,7 @@ final class NodeAccept implements Command {
                 candidates.stream().flatMap(each -> each.machine().stream()).toList();
         progress.expect(machines.size());
         new ManagerRules(clusterContext).add(machines, client);
-        new ClusterSsh(clusterContext).pin(machines);
+        new MachineHostKeys(clusterContext.cluster()).pin(machines);
         OutcomeSummary.require(
                 new NodeProvisioning(clusterContext, progress).provision(machines),
                 "could not be made ready");

@@ -6,8 +6,8 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.state.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +21,9 @@ public final class NodeNames {
     static List<NodeSummary> require(Call call, Apis.Reached manager, List<String> words) {
         ClusterClient client = manager.client();
         if (!Selector.of(words, call.get(Globals.MAX_NAMES)).namesOnly()) {
-            return NodeSelection.nodes(
-                    call.invocation(), call.cluster(), words, client.nodes().list());
+            return new AccessWiring(call.invocation())
+                    .selection()
+                    .nodes(words, client.nodes().list());
         }
         var nodes = new ArrayList<NodeSummary>();
         List<String> names = call.names(words.isEmpty() ? List.of("self") : words);

@@ -11,8 +11,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.membership.member.NodeReplacement;
@@ -44,10 +43,10 @@ final class NodeReplace implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Machine next = NodeSelection.one(call.invocation(), call.argument(1));
+        Machine next = new AccessWiring(call.invocation()).selection().one(call.argument(1));
         String name = call.argument(0);
         NodeSummary old;
-        ClusterClient manager = Apis.of(clusterContext).manager().client();
+        ClusterClient manager = new AccessWiring(clusterContext).apis().manager().client();
         try {
             old = NodeNames.require(manager, name);
         } catch (BeltException.NotFound e) {

@@ -12,7 +12,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -73,11 +73,13 @@ final class NodeRm implements Command {
     private void refusal(Call call, NodeSummary node) {
         String name = node.hostname();
         if (node.manager()) {
-            Risks.refused(call.invocation(), name + " is a manager: " + wayOut(node));
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .refused(name + " is a manager: " + wayOut(node));
         } else if (node.ready() && !call.has(force)) {
-            Risks.refused(
-                    call.invocation(),
-                    name + " is not down: " + wayOut(node) + ", or -f to remove it");
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .refused(name + " is not down: " + wayOut(node) + ", or -f to remove it");
         }
     }
 }

@@ -3,10 +3,10 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.Polling;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,8 @@ public final class Quorum {
     /// @return false if the node still votes after the timeout
     static boolean awaitDemotion(Call call, ClusterClient client, NodeSummary node)
             throws InterruptedException {
-        return new Polling(call.invocation())
+        return new AccessWiring(call.invocation())
+                .polling()
                 .until(() -> !client.nodes().require(node.id()).manager());
     }
 
@@ -36,12 +37,14 @@ public final class Quorum {
             Optional<String> loss =
                     managers.lossAfter(Set.copyOf(leaving))
                             .map(what -> "without " + names + " " + what);
-            loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
+            loss.ifPresent(what ->
+                    new WorkspaceWiring(call.invocation()).risks().accept(what, Risk.LOSE_QUORUM));
         } else {
-            Risks.refused(
-                    call.invocation(),
-                    leaving.getLast()
-                            + " is the last manager: belt node promote NODE makes another one first");
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .refused(
+                            leaving.getLast()
+                                    + " is the last manager: belt node promote NODE makes another one first");
         }
     }
 }

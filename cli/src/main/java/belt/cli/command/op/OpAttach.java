@@ -12,9 +12,9 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ShellWords;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
-import belt.operations.access.certificate.CaRotation;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.ClusterOperation.State;
 import belt.operations.membership.tracking.OpenCreates;
@@ -131,7 +131,7 @@ record OpAttach(CommandRunner runner) implements Command {
                 Interrupts.Scope scope = call.interrupts().watching("belt op ls")) {
             scope.interruptible(true);
             if (operation.id().equals("ca")) {
-                new CaRotation(call.invocation(), apis).await(progress);
+                new AccessWiring(call.invocation()).caRotation().await(progress);
             } else {
                 String service = operation.id().substring(operation.id().indexOf('/') + 1);
                 boolean forwards = !isRollback(apis, service);

@@ -10,6 +10,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -67,7 +68,7 @@ final class OperatorCreate implements Command {
                                 "operator", name, given + ", " + Words.count(valid, "day")))
                 .run(() -> {
                     var context = ClusterContext.of(call.invocation(), call.cluster());
-                    Operators operators = Operators.of(context);
+                    Operators operators = new AccessWiring(context).operators();
                     Operators.Made made =
                             operators.create(
                                     new Operator(name, given),

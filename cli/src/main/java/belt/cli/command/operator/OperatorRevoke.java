@@ -11,6 +11,7 @@ import belt.cli.output.Result;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -49,7 +50,8 @@ final class OperatorRevoke implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "give either an operator's name or --certificate");
         }
-        Operators operators = Operators.of(ClusterContext.of(call.invocation(), call.cluster()));
+        Operators operators =
+                new AccessWiring(ClusterContext.of(call.invocation(), call.cluster())).operators();
         return file.isPresent()
                 ? revokeFile(call, operators, file.get())
                 : revoke(call, operators, call.argument(0));

@@ -12,8 +12,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.core.json.Json;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.AccessWiring;
 import belt.operations.workspace.invocation.Programs;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.playbooks.PlaybookProblem;
@@ -117,7 +116,7 @@ record AnsibleRun(
     private List<Machine> chosen(List<Machine> all) throws InterruptedException {
         List<String> selectors = call.arguments().subList(1, call.arguments().size());
         if (!selectors.isEmpty()) {
-            return NodeSelection.of(call.invocation(), selectors);
+            return new AccessWiring(call.invocation()).selection().of(selectors);
         }
         if (!runs || limit.isPresent() || !inventories.isEmpty()) {
             return all;
@@ -130,7 +129,7 @@ record AnsibleRun(
 
     /// Ansible accepts only host keys that are pinned. A machine that does not answer is its to report.
     private void pin(List<Machine> machines) throws InterruptedException {
-        var ssh = new ClusterSsh(call.invocation(), call.cluster());
+        var ssh = new AccessWiring(call.invocation()).ssh();
         List<Fanout.Job<Boolean>> jobs =
                 machines.stream()
                         .map(machine ->

@@ -14,9 +14,9 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Outcome;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.machines.machine.Rollout;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.StateProblem;
 import belt.playbooks.PlaybookProblem;
@@ -392,7 +392,9 @@ final class Play implements Command {
                             CliProblem.BAD_ARGUMENTS, "belt play needs a SELECTOR or --limit")
                     .withRemedy("belt play " + call.argument(0) + " @all");
         }
-        return NodeSelection.of(call.invocation(), words.isEmpty() ? List.of("@all") : words);
+        return new AccessWiring(call.invocation())
+                .selection()
+                .of(words.isEmpty() ? List.of("@all") : words);
     }
 
     /// The machines that an inventory names, in its order. Says which of its hosts are none.

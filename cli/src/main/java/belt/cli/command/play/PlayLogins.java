@@ -1,6 +1,7 @@
 package belt.cli.command.play;
 
 import belt.cli.command.Call;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
@@ -22,7 +23,7 @@ final class PlayLogins implements belt.playbooks.connection.Login {
 
     /// @param machines the chosen ones
     PlayLogins(Call call, List<Machine> machines) {
-        ssh = new ClusterSsh(call.invocation(), call.cluster());
+        ssh = new AccessWiring(call.invocation()).ssh();
         client = ssh.client(machines);
         chosen = machines.stream().map(Machine::name).collect(Collectors.toSet());
         call.cluster().inventory().machines().forEach(machine -> all.put(machine.name(), machine));

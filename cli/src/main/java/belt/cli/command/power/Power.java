@@ -9,21 +9,21 @@ import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
 import belt.cli.output.Result;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
-import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.member.Outage;
-import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.power.PowerRun;
+import belt.operations.membership.rolling.PowerChange;
+import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -68,10 +68,9 @@ final class Power implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> all = MachineOperations.refreshed(clusterContext, false);
+        List<Machine> all = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         List<Machine> machines =
-                NodeSelection.among(
-                        call.invocation(), clusterContext.cluster(), call.arguments(), all);
+                new AccessWiring(clusterContext).selection().among(call.arguments(), all);
         return Execution.of(
                         call,
                         machines,
@@ -86,13 +85,14 @@ final class Power implements Command {
                                 call,
                                 clusterContext,
                                 machines,
-                                managers(call, clusterContext),
+                                managers( clusterContext),
                                 machines.size() == all.size()))
                 .run(() -> {
-                    HostRequirements.of(clusterContext.provider())
-                            .requireNoBlocker(call.invocation(), clusterContext.provider());
+                    HostRequirements.of(clusterContext.providers().defaultType())
+                            .requireNoBlocker(
+                                    call.invocation(), clusterContext.providers().defaultType());
                     confirm(call, clusterContext, machines);
-                    Managers managers = managers(call, clusterContext);
+                    Managers managers = managers( clusterContext);
                     confirm(
                             call,
                             clusterContext,
@@ -131,10 +131,10 @@ final class Power implements Command {
         return change == PowerChange.STOP && machine.state() == MachineState.STOPPED;
     }
 
-    private Managers managers(Call call, ClusterContext clusterContext)
+    private Managers managers( ClusterContext clusterContext)
             throws InterruptedException {
         return switch (change) {
-            case STOP, RESTART -> Managers.of(call.invocation(), clusterContext.cluster());
+            case STOP, RESTART -> new MachinesWiring(clusterContext).managerSearch().all();
             case START, KILL -> Managers.NONE;
         };
     }
@@ -166,13 +166,18 @@ final class Power implements Command {
         if (change == PowerChange.STOP && !whole) {
             managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
-                    .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM));
+                    .ifPresent(loss ->
+                            new WorkspaceWiring(call.invocation())
+                                    .risks()
+                                    .accept(loss, Risk.LOSE_QUORUM));
             confirmData(call, outage, outage.ofStop());
         }
         if (change == PowerChange.RESTART) {
             List<String> vital = managers.vital(names);
             if (!vital.isEmpty() && managers.count() > 1) {
-                Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
+                new WorkspaceWiring(call.invocation())
+                        .risks()
+                        .confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
             }
             confirmRestart(call, outage);
             if (managers.nodes().isEmpty() && machines.size() > 1) {
@@ -186,7 +191,10 @@ final class Power implements Command {
         if (Nodes.all(call.cluster()).size() > 1) {
             outage.managers()
                     .doubtAbout(outage.machines())
-                    .ifPresent(doubt -> Risks.accept(call.invocation(), doubt, Risk.LOSE_QUORUM));
+                    .ifPresent(doubt ->
+                            new WorkspaceWiring(call.invocation())
+                                    .risks()
+                                    .accept(doubt, Risk.LOSE_QUORUM));
             confirmData(call, outage, outage.ofRestart());
         }
     }

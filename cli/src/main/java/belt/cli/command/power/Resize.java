@@ -7,17 +7,17 @@ import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
 import belt.core.Words;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.membership.member.Outage;
 import belt.operations.membership.power.ResizeOrder;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.power.ResizeRun;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.List;
 
@@ -42,11 +42,11 @@ final class Resize implements Command {
         String size = call.argument(0);
         List<String> words = call.arguments().subList(1, call.arguments().size());
         List<Machine> chosen =
-                NodeSelection.among(
-                        call.invocation(),
-                        clusterContext.cluster(),
-                        words,
-                        MachineOperations.refreshed(clusterContext, false));
+                new AccessWiring(clusterContext)
+                        .selection()
+                        .among(
+                                words,
+                                new WorkspaceWiring(clusterContext).listing().refreshed(false));
         ResizePlan plan = ResizePlan.of(clusterContext, chosen, size);
         return Execution.of(call, plan.planned())
                 .showing(call.out()::applied)
@@ -54,8 +54,9 @@ final class Resize implements Command {
                 .noting(() -> confirmedOrder(call, clusterContext, plan))
                 .noting(() -> call.out().remark(plan.cost()))
                 .run(() -> {
-                    HostRequirements.of(clusterContext.provider())
-                            .requireNoBlocker(call.invocation(), clusterContext.provider());
+                    HostRequirements.of(clusterContext.providers().defaultType())
+                            .requireNoBlocker(
+                                    call.invocation(), clusterContext.providers().defaultType());
                     confirm(call, clusterContext, plan);
                     ResizeOrder order = confirmedOrder(call, clusterContext, plan);
                     RecordedOperation.run(
@@ -96,8 +97,9 @@ final class Resize implements Command {
         Managers managers = managers(call, clusterContext, plan);
         ResizeOrder order = ResizeOrder.of(plan.changes(), managers);
         if (!order.endangered().isEmpty()) {
-            Risks.confirm(
-                    call.invocation(), Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
         }
         Power.confirmRestart(call, new Outage(clusterContext, managers, plan.stopped()));
         return order;
@@ -109,7 +111,7 @@ final class Resize implements Command {
         if (plan.down() == 0) {
             return Managers.NONE;
         }
-        Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+        Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
         if (managers.nodes().isEmpty() && plan.down() > 1) {
             call.out().say(Power.ONE_BY_ONE);
         }

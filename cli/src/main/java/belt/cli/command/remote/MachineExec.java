@@ -8,7 +8,7 @@ import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.CommandOutput;
 import belt.operations.access.ssh.FailureGroup;
 import belt.operations.access.ssh.Login;
@@ -79,7 +79,11 @@ public final class MachineExec {
         }
         var fanout =
                 new SshFanout(
-                        call.invocation(), client(machines), call.get(RETRIES), login::target);
+                        call.invocation().limits(),
+                        call.invocation().interrupts(),
+                        client(machines),
+                        call.get(RETRIES),
+                        login::target);
         RemoteCommand command = command(script, asRoot, call.get(Globals.TIMEOUT));
         var ends = new CommandEnds(machines);
         try (var scope = call.interrupts().during("belt exec @last-failed -- COMMAND")) {
@@ -112,7 +116,7 @@ public final class MachineExec {
     }
 
     private SshClient client(List<Machine> machines) {
-        return new ClusterSsh(call.invocation(), cluster).client(machines);
+        return new AccessWiring(call.invocation(), cluster).ssh().client(machines);
     }
 
     private static RemoteCommand command(String script, boolean asRoot, Duration longest) {

@@ -4,8 +4,8 @@ import belt.cli.command.Call;
 import belt.cli.command.Exit;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
@@ -40,9 +40,10 @@ final class UnitLog {
 
     int print(String node) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        Machine machine = NodeSelection.of(call.invocation(), List.of(node)).getFirst();
+        Machine machine =
+                new AccessWiring(call.invocation()).selection().of(List.of(node)).getFirst();
         try {
-            Apis apis = Apis.of(call.invocation(), cluster);
+            Apis apis = new AccessWiring(call.invocation(), cluster).apis();
             try (InputStream log = apis.of(machine).logs().unit(unit, lines, follow)) {
                 copy(log);
                 return Exit.DONE;
@@ -67,7 +68,7 @@ final class UnitLog {
     }
 
     private int overSsh(ClusterState cluster, Machine machine) throws InterruptedException {
-        var client = new ClusterSsh(call.invocation(), cluster).reader(List.of(machine));
+        var client = new AccessWiring(call.invocation(), cluster).ssh().reader(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             return session.run(
                             RemoteCommand.of(script())

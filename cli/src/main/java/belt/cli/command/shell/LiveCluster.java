@@ -5,6 +5,7 @@ import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
@@ -81,7 +82,7 @@ final class LiveCluster implements AutoCloseable {
                 cluster.get().inventory().machines().stream().map(each -> each.name()).toList();
         String name = cluster.get().name();
         try {
-            Apis apis = Apis.watching(invocation, cluster.get());
+            Apis apis = new AccessWiring(invocation, cluster.get()).watchingApis();
             ClusterOverview overview = apis.manager().client().system().overview();
             List<String> services = overview.services().stream().map(Service::name).toList();
             return new Seen(name, standing(overview), new Names(machines, services, clusters));

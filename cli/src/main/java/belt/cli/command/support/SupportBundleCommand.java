@@ -8,8 +8,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.log.LogFile;
 import belt.cli.output.Result;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.diagnosis.support.SupportBundle;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -62,11 +61,11 @@ final class SupportBundleCommand implements Command {
                                     ? clusterContext.cluster().inventory().machines().stream()
                                             .filter(each -> !each.addresses().isEmpty())
                                             .toList()
-                                    : NodeSelection.of(call.invocation(), asked);
+                                    : new AccessWiring(call.invocation()).selection().of(asked);
                     var bundle =
                             new SupportBundle(
                                     clusterContext,
-                                    Apis.watching(call.invocation(), clusterContext.cluster()));
+                                    new AccessWiring(clusterContext).watchingApis());
                     bundle.add(
                             "belt.txt",
                             "belt %s%njava %s%nprovider %s%n"

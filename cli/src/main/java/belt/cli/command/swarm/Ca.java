@@ -12,8 +12,8 @@ import belt.cli.term.Interrupts;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.certificate.CaRotation;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -72,17 +72,17 @@ final class Ca implements Command {
                     if (call.has(detach)) {
                         call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
                     } else {
-                        await(call, apis);
+                        await(call);
                     }
                 });
     }
 
-    private static void await(Call call, Apis apis) throws InterruptedException {
+    private static void await(Call call) throws InterruptedException {
         String root;
         try (Progress progress = call.progress("ca");
                 Interrupts.Scope scope = call.interrupts().watching("belt op attach ca")) {
             scope.interruptible(true);
-            root = new CaRotation(call.invocation(), apis).await(progress);
+            root = new AccessWiring(call.invocation()).caRotation().await(progress);
         }
         print(call, root);
         call.out().next("belt swarm join-token worker");

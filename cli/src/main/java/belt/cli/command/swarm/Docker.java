@@ -8,8 +8,8 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
@@ -46,12 +46,12 @@ final class Docker implements Command {
         ClusterState cluster = call.cluster();
         BuildContext.check(call);
         Optional<DockerCli> cli = DockerCli.find(call);
-        Apis apis = Apis.of(call.invocation(), cluster);
+        Apis apis = new AccessWiring(call.invocation(), cluster).apis();
         apis.credentials(); // created or renewed if due
         Optional<List<String>> asked = call.find(Globals.NODES).filter(each -> !each.isEmpty());
         List<Machine> machines =
                 asked.isPresent()
-                        ? NodeSelection.of(call.invocation(), asked.get())
+                        ? new AccessWiring(call.invocation()).selection().of(asked.get())
                         : List.of(
                                 DockerWords.areForManagers(call.arguments())
                                         ? apis.forCluster()

@@ -5,6 +5,7 @@ import belt.cli.term.Io;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.invocation.Programs;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.IpAddress;
@@ -45,7 +46,10 @@ final class DockerCli {
         variables.put("DOCKER_TLS_VERIFY", "1");
         variables.put(
                 "DOCKER_HOST",
-                "tcp://" + IpAddress.withPort(Apis.address(machine), Apis.port(call.invocation())));
+                "tcp://"
+                        + IpAddress.withPort(
+                                Apis.address(machine),
+                                Nodes.apiPort(call.invocation().environment())));
         variables.put("DOCKER_CERT_PATH", cluster.certificates().toAbsolutePath().toString());
         return variables;
     }

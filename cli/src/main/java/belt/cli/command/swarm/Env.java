@@ -5,8 +5,8 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -50,12 +50,15 @@ final class Env implements Command {
 
     private static Map<String, String> variables(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        Apis apis = Apis.of(call.invocation(), cluster);
+        Apis apis = new AccessWiring(call.invocation(), cluster).apis();
         apis.credentials(); // created or renewed if due
         Machine machine =
                 call.arguments().isEmpty()
                         ? apis.forEngine()
-                        : NodeSelection.of(call.invocation(), List.of(call.argument(0))).getFirst();
+                        : new AccessWiring(call.invocation())
+                                .selection()
+                                .of(List.of(call.argument(0)))
+                                .getFirst();
         if (Nodes.lacksCertificate(cluster, machine)) {
             call.out()
                     .warn(

@@ -15,8 +15,8 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.ShellWords;
 import belt.model.TaskState;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.Login;
 import belt.operations.applications.service.TaskName;
@@ -90,7 +90,8 @@ final class Exec implements Command {
         }
         if (SELECTOR.matcher(where).matches()) {
             Login login = Login.parse(where);
-            List<Machine> machines = NodeSelection.of(call.invocation(), List.of(login.machines()));
+            List<Machine> machines =
+                    new AccessWiring(call.invocation()).selection().of(List.of(login.machines()));
             return new MachineExec(call, cluster, login).many(machines, script(call), asRoot(call));
         }
         Optional<Machine> machine =
@@ -104,7 +105,7 @@ final class Exec implements Command {
         }
         if (hasNodes || machine.isEmpty()) {
             try {
-                Apis apis = Apis.of(call.invocation(), cluster);
+                Apis apis = new AccessWiring(call.invocation(), cluster).apis();
                 ClusterClient client = apis.manager().client();
                 Optional<TaskSummary> task = task(client, where);
                 if (task.isPresent()) {

@@ -9,8 +9,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeInfo;
 import belt.core.BeltException;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.membership.join.Joiner;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;
@@ -54,7 +53,10 @@ final class Init implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         PoolRequest wanted = wanted(call);
         Machine machine =
-                NodeSelection.of(call.invocation(), List.of(node(call, clusterContext))).getFirst();
+                new AccessWiring(call.invocation())
+                        .selection()
+                        .of(List.of(node(call, clusterContext)))
+                        .getFirst();
         return Execution.of(
                         call,
                         PlannedChange.update(
@@ -66,7 +68,7 @@ final class Init implements Command {
                                                 : ", address pool " + wanted)))
                 .run(() -> {
                     NodeInfo before;
-                    before = Apis.of(clusterContext).of(machine).system().node();
+                    before = new AccessWiring(clusterContext).apis().of(machine).system().node();
                     String id =
                             Joiner.init(
                                     clusterContext,

@@ -7,12 +7,11 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Outcome;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.join.Joiner;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -60,11 +59,13 @@ final class Join implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<String> words =
                 named ? call.arguments().subList(1, call.arguments().size()) : call.arguments();
-        List<Machine> machines = NodeSelection.of(call.invocation(), words);
+        List<Machine> machines = new AccessWiring(call.invocation()).selection().of(words);
         Optional<Machine> given =
                 named
                         ? Optional.of(
-                                NodeSelection.of(call.invocation(), List.of(call.argument(0)))
+                                new AccessWiring(call.invocation())
+                                        .selection()
+                                        .of(List.of(call.argument(0)))
                                         .getFirst())
                         : Optional.empty();
         return Execution.of(
@@ -101,7 +102,7 @@ final class Join implements Command {
             throws InterruptedException {
         JoinCheck.start(
                         clusterContext,
-                        Apis.of(clusterContext),
+                        new AccessWiring(clusterContext).apis(),
                         joined.stream().map(Machine::name).toList())
                 .report();
     }
@@ -111,7 +112,7 @@ final class Join implements Command {
     }
 
     private static Machine manager(ClusterContext clusterContext) throws InterruptedException {
-        return Apis.of(clusterContext).manager().machine();
+        return new AccessWiring(clusterContext).apis().manager().machine();
     }
 
     private static void say(Call call, Outcome<String> outcome) {

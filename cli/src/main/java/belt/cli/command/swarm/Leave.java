@@ -13,13 +13,15 @@ import belt.client.NodeInfo;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.member.Outage;
 import belt.operations.membership.upgrade.UpgradeProblem;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
@@ -51,7 +53,8 @@ final class Leave implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
+        List<Machine> machines =
+                new AccessWiring(call.invocation()).selection().of(call.arguments());
 
         var guards = new ArrayList<RelocationGuard>();
         return Execution.of(
@@ -62,20 +65,24 @@ final class Leave implements Command {
                                         "machine", machine.name(), "leaves the cluster"))
                 .guarded(() -> {
                     if (call.has(force)) {
-                        Risks.confirm(
-                                call.invocation(),
-                                "Let "
-                                        + Risks.named(machines.stream().map(Machine::name).toList())
-                                        + " leave "
-                                        + cluster.name()
-                                        + ", managers or not?",
-                                Risk.LOSE_QUORUM);
+                        new WorkspaceWiring(call.invocation())
+                                .risks()
+                                .confirm(
+                                        "Let "
+                                                + Risks.named(
+                                                        machines.stream()
+                                                                .map(Machine::name)
+                                                                .toList())
+                                                + " leave "
+                                                + cluster.name()
+                                                + ", managers or not?",
+                                        Risk.LOSE_QUORUM);
                     }
                     confirmData(call, cluster, machines).ifPresent(guards::add);
                 })
                 .noting(() -> refusals(call, cluster, machines))
                 .run(() -> {
-                    Apis apis = Apis.of(call.invocation(), cluster);
+                    Apis apis = new AccessWiring(call.invocation(), cluster).apis();
                     List<Fanout.Job<String>> jobs =
                             machines.stream()
                                     .map(machine ->
@@ -111,7 +118,7 @@ final class Leave implements Command {
     /// @return empty if no working cluster remains
     private Optional<RelocationGuard> confirmData(
             Call call, ClusterState cluster, List<Machine> machines) throws InterruptedException {
-        Managers managers = Managers.of(call.invocation(), cluster);
+        Managers managers = new MachinesWiring(call.invocation(), cluster).managerSearch().all();
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         var guard =
                 new RelocationGuard(
@@ -134,11 +141,13 @@ final class Leave implements Command {
         if (call.has(force)) {
             return;
         }
-        Apis apis = Apis.of(call.invocation(), cluster);
+        Apis apis = new AccessWiring(call.invocation(), cluster).apis();
         for (Apis.Reached each : apis.answering(machines)) {
             String name = each.machine().name();
             if (each.manager()) {
-                Risks.refused(call.invocation(), name + " is a manager: belt node demote " + name);
+                new WorkspaceWiring(call.invocation())
+                        .risks()
+                        .refused(name + " is a manager: belt node demote " + name);
             }
         }
     }

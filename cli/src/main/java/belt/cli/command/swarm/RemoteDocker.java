@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.term.Io;
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.Nodes;
@@ -58,7 +59,8 @@ final class RemoteDocker {
 
     private ExecResult exec(Machine machine, RemoteCommand command) throws InterruptedException {
         try (SshSession session =
-                new ClusterSsh(call.invocation(), cluster)
+                new AccessWiring(call.invocation(), cluster)
+                        .ssh()
                         .client(List.of(machine))
                         .connect(ClusterSsh.target(machine))) {
             // provisioning is what lets the account use the socket

@@ -10,11 +10,11 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.machines.node.TunedNode;
 import belt.operations.machines.node.Tuning;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -52,7 +52,8 @@ final class Tune implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
+        List<Machine> machines =
+                new AccessWiring(call.invocation()).selection().orAllNodes(call.arguments());
         int size = clusterContext.cluster().inventory().machines().size();
         int planned = call.find(nodes).orElse(Math.max(1, size));
         if (planned < 1) {

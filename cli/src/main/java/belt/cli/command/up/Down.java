@@ -7,13 +7,13 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.mirror.FolderRefresh;
+import belt.operations.access.AccessWiring;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.PackageRecord;
 import belt.operations.up.DownPlan;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.Workspace;
@@ -43,10 +43,10 @@ final class Down implements Command {
             call.out().nothingToDo();
             return Exit.DONE;
         }
-        FolderRefresh.run(call.invocation(), workspace.require(file.name()));
+        new AccessWiring(call.invocation(), workspace.require(file.name())).folderRefresh().run();
         ClusterContext clusterContext =
                 ClusterContext.of(call.invocation(), workspace.require(file.name()));
-        List<Machine> machines = MachineOperations.refreshed(clusterContext, false);
+        List<Machine> machines = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         var plan = new DownPlan(file.name(), machines.stream().map(Machine::name).toList());
         return Execution.of(call, plan.planned())
                 .showing(call.out()::applied)

@@ -10,8 +10,8 @@ import belt.cli.command.Spec;
 import belt.client.ServiceField;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.applications.service.Convergence;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.machine.HostRequirements;
@@ -75,7 +75,7 @@ final class Up implements Command {
             Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
             NamesakeCheck.check(call.invocation(), file);
         } else {
-            FolderRefresh.run(call.invocation(), existing(call, file));
+            new AccessWiring(call.invocation(), existing(call, file)).folderRefresh().run();
         }
 
         file.compose().stream().map(call.io()::path).forEach(PlanInputs::addSource);
@@ -117,7 +117,7 @@ final class Up implements Command {
     private static void awaitServices(
             Call call, ClusterContext context, ComposePart compose, UpRounds.Applied applied)
             throws InterruptedException {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         var services = new ArrayList<>(compose.allServices());
         if (applied.file().rules().service()) {
             services.addFirst(GroupLabels.SERVICE);

@@ -4,7 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
@@ -20,9 +20,9 @@ import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpStep;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.ProviderType;
@@ -92,7 +92,8 @@ final class UpRounds {
             FileSites.check(file, CurrentState.NOTHING, List.of(), context);
             return Comparison.ofNew(file, compose, context);
         }
-        return Comparison.of(file, compose, context, Apis.of(context), call.access().writes());
+        return Comparison.of(
+                file, compose, context, new AccessWiring(context).apis(), call.access().writes());
     }
 
     private void execute(Comparison plan) throws InterruptedException {
@@ -174,7 +175,9 @@ final class UpRounds {
                         plan.risks()
                                 .quorumLoss()
                                 .ifPresent(loss ->
-                                        Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM)))
+                                        new WorkspaceWiring(call.invocation())
+                                                .risks()
+                                                .accept(loss, Risk.LOSE_QUORUM)))
                 .checking(() ->
                         confirm(
                                 call,

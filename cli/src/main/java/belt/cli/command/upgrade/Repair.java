@@ -8,11 +8,11 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.machines.node.EngineMove;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
@@ -50,7 +50,8 @@ public final class Repair implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
+        List<Machine> machines =
+                new AccessWiring(call.invocation()).selection().of(call.arguments());
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         return Execution.of(
                         call,

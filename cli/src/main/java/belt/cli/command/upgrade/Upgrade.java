@@ -15,24 +15,22 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.power.ResizePlan;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.membership.upgrade.UpgradePlanner;
 import belt.operations.membership.upgrade.UpgradeRun;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,14 +157,13 @@ final class Upgrade implements Command {
     }
 
     private int upgrade(Call call, ClusterContext clusterContext) throws InterruptedException {
-        List<Machine> all = MachineOperations.refreshed(clusterContext, false);
+        List<Machine> all = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         List<Machine> named =
                 call.arguments().isEmpty()
                         ? List.of()
-                        : NodeSelection.among(
-                                clusterContext, clusterContext.cluster(), call.arguments(), all);
+                        : new AccessWiring(clusterContext).selection().among(call.arguments(), all);
         List<NodeSummary> nodes =
-                Apis.of(clusterContext, clusterContext.cluster()).manager().client().nodes().list();
+                new AccessWiring(clusterContext).apis().manager().client().nodes().list();
         // a saved plan was made from the package lists that the machines already have
         boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
@@ -187,8 +184,9 @@ final class Upgrade implements Command {
                 .showing(call.out()::applied)
                 .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
                 .checking(() ->
-                        HostRequirements.of(clusterContext.provider())
-                                .requireNoBlocker(clusterContext, clusterContext.provider()))
+                        HostRequirements.of(clusterContext.providers().defaultType())
+                                .requireNoBlocker(
+                                        clusterContext, clusterContext.providers().defaultType()))
                 .guarded(new RelocationGuard(call, plan.byDemotion()), RelocationGuard::confirm)
                 .guarded(new RelocationGuard(call, plan.byDrain()), RelocationGuard::confirmMove)
                 .guarded(() -> confirmQuorum(call, plan))
@@ -207,7 +205,12 @@ final class Upgrade implements Command {
                         remindOfDrained(
                                 call,
                                 drained(
-                                        Apis.of(clusterContext).manager().client().nodes().list(),
+                                        new AccessWiring(clusterContext)
+                                                .apis()
+                                                .manager()
+                                                .client()
+                                                .nodes()
+                                                .list(),
                                         named));
                     }
                     call.out()
@@ -221,7 +224,9 @@ final class Upgrade implements Command {
     private static void noteRefusal(Call call, UpgradePlan plan) {
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {
-            Risks.refused(call.invocation(), loss.text() + ": " + loss.remedy());
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .refused(loss.text() + ": " + loss.remedy());
         }
     }
 
@@ -229,7 +234,9 @@ final class Upgrade implements Command {
         var managers = Managers.of(plan.nodes());
         List<String> vital = managers.vital(plan.inPlace().interrupted());
         if (!vital.isEmpty() && managers.count() > 1) {
-            Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
+            new WorkspaceWiring(call.invocation())
+                    .risks()
+                    .confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
         }
     }
 

@@ -12,7 +12,7 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
@@ -20,6 +20,7 @@ import belt.operations.data.volume.VolumeHandover;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.data.volume.VolumeRevert;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
@@ -94,7 +95,9 @@ final class MoveCommand implements Command {
                 .guarded(() ->
                         VolumeMove.findLoss(group)
                                 .ifPresent(loss ->
-                                        Risks.accept(call.invocation(), loss, Risk.DATA_LOSS)))
+                                        new WorkspaceWiring(call.invocation())
+                                                .risks()
+                                                .accept(loss, Risk.DATA_LOSS)))
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
@@ -140,9 +143,11 @@ final class MoveCommand implements Command {
                                                     manager,
                                                     call.apis()
                                                             .of(
-                                                                    NodeSelection.one(
-                                                                            call.invocation(),
-                                                                            node.hostname())))
+                                                                    new AccessWiring(
+                                                                                    call
+                                                                                            .invocation())
+                                                                            .selection()
+                                                                            .one(node.hostname())))
                                             .isPresent()))) {
                 unsettled.add(volume);
             }
@@ -176,7 +181,8 @@ final class MoveCommand implements Command {
                                 + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
         return Execution.of(
                         call, volumes, each -> PlannedChange.update("volume", each.name(), change))
-                .guarded(() -> Risks.accept(call.invocation(), risk, Risk.DATA_LOSS))
+                .guarded(() ->
+                        new WorkspaceWiring(call.invocation()).risks().accept(risk, Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         new VolumeMover(context(call)).claim(volumes, node);
@@ -207,13 +213,14 @@ final class MoveCommand implements Command {
                                                         .truncatedTo(ChronoUnit.SECONDS)))
                 .showing(call.out()::announce)
                 .guarded(() ->
-                        Risks.accept(
-                                call.invocation(),
-                                "the present data of volume "
-                                        + names(revert.volumes())
-                                        + " is replaced, and deleted after "
-                                        + RetainedCopy.RETENTION,
-                                Risk.DATA_LOSS))
+                        new WorkspaceWiring(call.invocation())
+                                .risks()
+                                .accept(
+                                        "the present data of volume "
+                                                + names(revert.volumes())
+                                                + " is replaced, and deleted after "
+                                                + RetainedCopy.RETENTION,
+                                        Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         revert.run(context(call));

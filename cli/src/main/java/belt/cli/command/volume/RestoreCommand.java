@@ -15,9 +15,9 @@ import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
 import belt.operations.data.volume.VolumeProblem;
 import belt.operations.data.volume.VolumeRestore;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,9 @@ final class RestoreCommand implements Command {
                 .guarded(() ->
                         restore.findLoss()
                                 .ifPresent(loss ->
-                                        Risks.accept(call.invocation(), loss, Risk.DATA_LOSS)))
+                                        new WorkspaceWiring(call.invocation())
+                                                .risks()
+                                                .accept(loss, Risk.DATA_LOSS)))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         restore.run(call.get(snapshot))

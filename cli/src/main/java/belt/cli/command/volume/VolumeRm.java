@@ -8,11 +8,12 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeProblem;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -61,17 +62,17 @@ final class VolumeRm implements Command {
                                         (each.reachable() ? "with its data on " : "its claim on ")
                                                 + each.claim().hostname()))
                 .guarded(() ->
-                        Risks.accept(
-                                call.invocation(),
-                                "the data of " + names + " is given up",
-                                Risk.DATA_LOSS))
+                        new WorkspaceWiring(call.invocation())
+                                .risks()
+                                .accept("the data of " + names + " is given up", Risk.DATA_LOSS))
                 .run(() -> {
                     for (ClaimedVolume volume : volumes) {
                         if (volume.reachable()) {
                             ClusterClient node =
                                     apis.of(
-                                            NodeSelection.one(
-                                                    call.invocation(), volume.claim().hostname()));
+                                            new AccessWiring(call.invocation())
+                                                    .selection()
+                                                    .one(volume.claim().hostname()));
                             if (node.volumes().find(volume.name()).isPresent()) {
                                 node.volumes().remove(volume.name());
                             }
@@ -108,19 +109,25 @@ final class VolumeRm implements Command {
                                                 + " on "
                                                 + each.node().hostname()))
                 .guarded(() ->
-                        Risks.accept(
-                                call.invocation(),
-                                "the data in "
-                                        + Risks.named(
-                                                copies.stream().map(RetainedCopy::id).toList())
-                                        + " is deleted",
-                                Risk.DATA_LOSS))
+                        new WorkspaceWiring(call.invocation())
+                                .risks()
+                                .accept(
+                                        "the data in "
+                                                + Risks.named(
+                                                        copies.stream()
+                                                                .map(RetainedCopy::id)
+                                                                .toList())
+                                                + " is deleted",
+                                        Risk.DATA_LOSS))
                 .run(() -> {
                     Apis apis = call.apis();
                     for (RetainedCopy copy : copies) {
                         copy.requireRemovable(apis.manager().client());
 
-                        apis.of(NodeSelection.one(call.invocation(), copy.node().hostname()))
+                        apis.of(
+                                        new AccessWiring(call.invocation())
+                                                .selection()
+                                                .one(copy.node().hostname()))
                                 .disk()
                                 .removeCopy(copy.volume(), copy.id());
                         call.out().result(Result.of("copy", copy.id(), "removed"), copy.id());

@@ -2,14 +2,15 @@ package belt.operations.access.api;
 
 import belt.client.link.Patience;
 import belt.core.Deadline;
-import belt.operations.workspace.invocation.Invocation;
+import belt.core.StopRequest;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /// How long a command waits for nodes that are there but silent, and what it says meanwhile. Thread-safe.
-final class ApiWaits {
+public final class ApiWaits {
     /// A machine that accepts no connection in this time is off, or cut off.
     static final Duration CONNECT = Duration.ofSeconds(5);
 
@@ -21,11 +22,15 @@ final class ApiWaits {
 
     private static final Duration BETWEEN_MESSAGES = Duration.ofSeconds(30);
 
-    private final Invocation invocation;
+    private final Duration timeout;
+    private final Reporter out;
+    private final StopRequest stop;
     private final Map<String, Deadline> said = new ConcurrentHashMap<>();
 
-    ApiWaits(Invocation invocation) {
-        this.invocation = invocation;
+    public ApiWaits(Duration timeout, Reporter out, StopRequest stop) {
+        this.timeout = timeout;
+        this.out = out;
+        this.stop = stop;
     }
 
     /// @param needed whether the command depends on this node
@@ -40,22 +45,19 @@ final class ApiWaits {
             return true;
         }
         // an interrupted command still has to put things back
-        boolean brief = !needed || invocation.interrupts().requested();
-        if (silence.compareTo(invocation.limits().timeout()) >= 0
-                || (brief && silence.compareTo(STANDSTILL) >= 0)) {
+        boolean brief = !needed || stop.requested();
+        if (silence.compareTo(timeout) >= 0 || (brief && silence.compareTo(STANDSTILL) >= 0)) {
             return false;
         }
         Deadline quiet = said.get(node);
         if (quiet == null || quiet.passed()) {
             said.put(node, Deadline.in(BETWEEN_MESSAGES));
-            invocation
-                    .out()
-                    .say(
-                            "waiting for "
-                                    + node
-                                    + ": it is up, but has not answered for "
-                                    + silence.toSeconds()
-                                    + " s");
+            out.say(
+                    "waiting for "
+                            + node
+                            + ": it is up, but has not answered for "
+                            + silence.toSeconds()
+                            + " s");
         }
         return true;
     }

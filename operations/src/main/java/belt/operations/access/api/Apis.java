@@ -1,50 +1,27 @@
 package belt.operations.access.api;
 
-import belt.client.ChangePolicy;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
-import belt.client.link.Link;
 import belt.client.link.Patience;
-import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.model.group.GroupLabels;
-import belt.operations.access.certificate.CertificateInspector;
-import belt.operations.access.ssh.ApiRoutes;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Connections;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Reporter;
-import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
-import belt.operations.workspace.state.SecretWords;
-import belt.pki.curve.QuickCurve;
-import belt.provider.IpAddress;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
 /// else any that answers. A command has one, which its end closes.
@@ -72,76 +49,50 @@ public final class Apis implements Connections.Kept {
         }
     }
 
+    /// The nodes to which the search for a manager is limited.
+    ///
+    /// @param selectors given with `--host`; empty for any node
+    /// @param ownAddress the address of the node that belt itself runs on
+    public record Targets(List<String> selectors, Optional<String> ownAddress) {}
+
     private static final Duration HEAD_START = Duration.ofSeconds(1);
-    private static final int KNOCK_MILLIS = 1000;
+
     private static final int MAX_PARALLEL = 16;
 
-    private final Invocation invocation;
     private final ClusterState cluster;
-    private final boolean needsEach;
-    private final ApiWaits waits;
-    private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
-    private final ApiRoutes routes;
-    private final StoppedMachines stopped;
-    private @Nullable Credentials credentials;
+    private final ApiClients clients;
+    private final Targets targets;
+    private final Supplier<NodeSelection> selection;
+    private final Function<Machine, List<String>> expiryWarnings;
+    private final Polling polling;
+    private final Reporter out;
+
     private boolean silenceSaid;
     private boolean expiryChecked;
 
     /// The manager that the last search found, which the next one asks first: each needless handshake slows slow machines more.
     private volatile String lastFound = "";
 
-    private Apis(Invocation invocation, ClusterState cluster, boolean needsEach) {
-        this.needsEach = needsEach;
-        this.waits = new ApiWaits(invocation);
-        this.invocation = invocation;
+    public Apis(
+            ClusterState cluster,
+            ApiClients clients,
+            Targets targets,
+            Supplier<NodeSelection> selection,
+            Function<Machine, List<String>> expiryWarnings,
+            Polling polling,
+            Reporter out) {
         this.cluster = cluster;
-        this.routes = new ApiRoutes(invocation, cluster);
-        this.stopped = new StoppedMachines(invocation, cluster);
-    }
-
-    public static Apis of(ClusterContext context) {
-        return of(context, context.cluster());
-    }
-
-    public static Apis of(Invocation invocation, ClusterState cluster) {
-        return shared(invocation, cluster, true);
-    }
-
-    /// For those who only look, and can do without any one node: one that hangs is passed over after a minute.
-    public static Apis watching(Invocation invocation, ClusterState cluster) {
-        return shared(invocation, cluster, false);
-    }
-
-    /// What a part of a command may differ in, so that it cannot use the others' connections.
-    ///
-    /// @param certified when the operator's certificate was written: the command may have replaced it
-    private record Use(
-            Path cluster,
-            Reporter out,
-            Access access,
-            List<String> command,
-            boolean needsEach,
-            long certified) {}
-
-    private static Apis shared(Invocation invocation, ClusterState cluster, boolean needsEach) {
-        long certified = cluster.certificates().resolve("cert.pem").toFile().lastModified();
-        return invocation
-                .connections()
-                .of(
-                        new Use(
-                                cluster.folder(),
-                                invocation.out(),
-                                invocation.access(),
-                                invocation.command(),
-                                needsEach,
-                                certified),
-                        Apis.class,
-                        () -> new Apis(invocation, cluster, needsEach));
+        this.clients = clients;
+        this.targets = targets;
+        this.selection = selection;
+        this.expiryWarnings = expiryWarnings;
+        this.polling = polling;
+        this.out = out;
     }
 
     /// The port of the API: `BELT_API_PORT` where nodes are reached through a port mapping.
-    public static int port(Invocation invocation) {
-        return Nodes.apiPort(invocation);
+    public int port() {
+        return clients.port();
     }
 
     /// The address by which the operator reaches a machine's API.
@@ -159,116 +110,19 @@ public final class Apis implements Connections.Kept {
     /// A machine's API. Nothing is sent yet, except to a server behind a router: that may be reached through SSH, as a node
     /// that joined by itself is. Requests to a stopped machine say that it is.
     public ClusterClient of(Machine machine) {
-        return client(machine, routes.hasSocket(machine));
-    }
-
-    /// What makes a client another one: a start may give a machine another address.
-    private record Key(String name, ApiRoutes.Place place, boolean stopped, boolean socket) {}
-
-    private ClusterClient client(Machine machine, boolean socket) {
-        Credentials own = credentials();
-        ApiRoutes.Place place = place(machine);
-        Route route =
-                direct ->
-                        open(machine, socket ? () -> routes.portOrSocket(machine, direct) : direct);
-        return clients.computeIfAbsent(
-                new Key(machine.name(), place, StoppedMachines.isRecorded(machine), socket),
-                _ ->
-                        ClusterClient.of(
-                                own,
-                                place.host(),
-                                place.port(),
-                                route,
-                                waits.of(machine.name(), needsEach, () -> true),
-                                new ChangePolicy(
-                                        invocation.access().writes(),
-                                        "belt "
-                                                + String.join(
-                                                        " ",
-                                                        SecretWords.forOthers(
-                                                                invocation.command())))));
-    }
-
-    /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
-    /// provider is asked only to explain a failure.
-    private Link open(Machine machine, Route.Direct way) throws IOException {
-        if (!machine.network().site().isEmpty()) {
-            stopped.requireRunning(machine);
-        }
-        try {
-            return way.open();
-        } catch (IOException e) {
-            stopped.requireRunning(machine);
-            throw e;
-        }
-    }
-
-    private ApiRoutes.Place place(Machine machine) {
-        if (machine.addresses().isEmpty()) {
-            stopped.requireRunning(machine);
-        }
-        return routes.through(machine)
-                .orElseGet(() -> new ApiRoutes.Place(address(machine), port(invocation)));
+        return clients.client(machine, clients.hasSocket(machine));
     }
 
     /// Where a docker client reaches a machine until this is closed: `tcp://HOST:PORT` with TLS, or `unix://PATH` without.
     ///
     /// @throws BeltException.Unreachable if it is stopped, or neither has a certificate nor lets the operator log in
     public String dockerHost(Machine machine) throws InterruptedException {
-        stopped.requireRunning(machine);
-        if (routes.hasSocket(machine) && refuses(machine)) {
-            return "unix://" + routes.socketFile(machine);
-        }
-        ApiRoutes.Place place = place(machine);
-        return "tcp://" + IpAddress.withPort(place.host(), place.port());
+        return clients.dockerHost(machine);
     }
 
-    /// The operator's certificate, renewed where more than half of its life has passed and the CA's key is at hand.
-    public synchronized Credentials credentials() {
-        if (credentials == null) {
-            QuickCurve.register();
-            Credentials read = hasCertificate() ? stored() : null;
-            if (read == null || aged(read.certificate())) {
-                read = renewed(read);
-            }
-            credentials = read;
-        }
-        return credentials;
-    }
-
-    private Credentials stored() {
-        try {
-            return Credentials.read(cluster.certificates());
-        } catch (BeltException.MissingCredentials e) {
-            throw canRenew() ? e.withRemedy("belt cert renew") : e;
-        }
-    }
-
-    private Credentials renewed(@Nullable Credentials old) {
-        if (!canRenew()) {
-            return old == null ? Credentials.read(cluster.certificates()) : old;
-        }
-        var keys = new ClusterKeys(cluster, invocation.environment().clock());
-        String user = System.getProperty("user.name", "operator");
-        if (!invocation.access().writes()) {
-            return keys.withPassingCertificate(user, Credentials::read);
-        }
-        keys.ensureClientCertificate(user);
-        return Credentials.read(cluster.certificates());
-    }
-
-    private boolean hasCertificate() {
-        return Files.exists(cluster.folder().resolve("certs/cert.pem"));
-    }
-
-    private boolean canRenew() {
-        return Files.isWritable(cluster.folder().resolve("pki/ca-key.pem"));
-    }
-
-    private boolean aged(X509Certificate certificate) {
-        Instant from = certificate.getNotBefore().toInstant();
-        Instant until = certificate.getNotAfter().toInstant();
-        return invocation.environment().clock().instant().isAfter(ClusterKeys.halfway(from, until));
+    /// The operator's certificate, renewed if that is due.
+    public Credentials credentials() {
+        return clients.certificate().credentials();
     }
 
     /// A manager to ask about the cluster. If it is demoted, its client asks another one.
@@ -292,9 +146,7 @@ public final class Apis implements Connections.Kept {
 
     /// The node that this belt runs on, as the controller of groups. A cloud's firewall keeps it from the managers' public addresses.
     public Optional<Machine> findOwnNode() {
-        return invocation
-                .environment()
-                .variable(GroupLabels.OWN_NODE)
+        return targets.ownAddress()
                 .map(address ->
                         Machine.named(address, address, "generic", cluster.name())
                                 .addresses(List.of(address))
@@ -305,7 +157,7 @@ public final class Apis implements Connections.Kept {
     private Reached searchManager() throws InterruptedException {
         Optional<Machine> own = findOwnNode();
         if (own.isPresent()) {
-            ClusterClient client = client(own.get(), false);
+            ClusterClient client = clients.client(own.get(), false);
             return new Reached(own.get(), client, client.ping());
         }
         Reached first = reach(HEAD_START);
@@ -317,7 +169,7 @@ public final class Apis implements Connections.Kept {
                     new Search().run(everybody(), Duration.ZERO).filter(Reached::manager);
             if (manager.isPresent()) {
                 String other = manager.get().machine().name();
-                invocation.out().say(first.machine().name() + " is a worker: asking " + other);
+                out.say(first.machine().name() + " is a worker: asking " + other);
                 return manager.get();
             }
         }
@@ -349,14 +201,13 @@ public final class Apis implements Connections.Kept {
             if (e.code() != ClientProblem.NO_LEADER) {
                 throw e;
             }
-            new Polling(invocation)
-                    .require(
-                            what,
-                            CoreProblem.DEADLINE,
-                            () -> {
-                                change.accept(manager().client());
-                                return true;
-                            });
+            polling.require(
+                    what,
+                    CoreProblem.DEADLINE,
+                    () -> {
+                        change.accept(manager().client());
+                        return true;
+                    });
         }
     }
 
@@ -374,7 +225,7 @@ public final class Apis implements Connections.Kept {
     /// docker itself reports the rest.
     public Machine forCluster() throws InterruptedException {
         Optional<Machine> active = active();
-        if (active.isPresent() && knock(active.get())) {
+        if (active.isPresent() && clients.knock(active.get())) {
             return active.get();
         }
         // the head start of the active one is over
@@ -394,27 +245,7 @@ public final class Apis implements Connections.Kept {
 
     /// Whether a machine is reachable, but refuses connections to its API's port: beltd does not run, or has no certificate.
     public boolean refuses(Machine machine) {
-        try (var socket = new Socket()) {
-            ApiRoutes.Place place = place(machine);
-            socket.connect(new InetSocketAddress(place.host(), place.port()), 3000);
-            return false;
-        } catch (ConnectException _) {
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
-    private boolean knock(Machine machine) {
-        if (machine.addresses().isEmpty() || StoppedMachines.isRecorded(machine)) {
-            return false;
-        }
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address(machine), port(invocation)), KNOCK_MILLIS);
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
+        return clients.refuses(machine);
     }
 
     /// A node that answers: the first manager in the order of preference, those that know a leader before the others;
@@ -435,16 +266,14 @@ public final class Apis implements Connections.Kept {
         BeltException why = search.responder.silent().get(first.name());
         if (other && active && !silenceSaid && !search.responder.answered(first)) {
             silenceSaid = true;
-            invocation
-                    .out()
-                    .say(
-                            "the active node "
-                                    + first.name()
-                                    + (why == null
-                                            ? " has not answered yet"
-                                            : " does not answer (" + why.getMessage() + ")")
-                                    + ": asking "
-                                    + found.machine().name());
+            out.say(
+                    "the active node "
+                            + first.name()
+                            + (why == null
+                                    ? " has not answered yet"
+                                    : " does not answer (" + why.getMessage() + ")")
+                            + ": asking "
+                            + found.machine().name());
         }
         lastFound = found.decides() ? found.machine().name() : "";
         warnOfExpiry(found.machine());
@@ -456,8 +285,7 @@ public final class Apis implements Connections.Kept {
         private volatile boolean over;
         private final FirstResponder<Reached> responder =
                 new FirstResponder<>(
-                        machine ->
-                                pinged(machine, waits.of(machine.name(), needsEach, () -> !over)),
+                        machine -> pinged(machine, clients.patience(machine, () -> !over)),
                         Reached::rank);
 
         Optional<Reached> run(List<Machine> machines, Duration headStart)
@@ -484,24 +312,22 @@ public final class Apis implements Connections.Kept {
     private void warnOfExpiry(Machine machine) {
         if (!expiryChecked) {
             expiryChecked = true;
-            new CertificateInspector(ClusterContext.of(invocation, cluster))
-                    .warnings(List.of(machine))
-                    .forEach(invocation.out()::warn);
+            expiryWarnings.apply(machine).forEach(out::warn);
         }
     }
 
     /// Logs in only to nodes that the operator has named: thousands of workers may have joined by themselves, and every
     /// manager has a certificate.
     private Reached pinged(Machine machine, Patience patience) {
-        boolean named = !invocation.selection().nodes().isEmpty();
-        ClusterClient client = client(machine, named && routes.hasSocket(machine));
+        boolean named = !targets.selectors().isEmpty();
+        ClusterClient client = clients.client(machine, named && clients.hasSocket(machine));
         return new Reached(machine, client, client.ping(patience));
     }
 
     /// Those of these machines whose API answers, first the managers that know a leader, then the other managers. None
     /// where the cluster has no certificates yet.
     public List<Reached> answering(List<Machine> machines) throws InterruptedException {
-        if (machines.isEmpty() || !hasCertificate() && !canRenew()) {
+        if (machines.isEmpty() || !clients.certificate().isAvailable()) {
             return List.of();
         }
         var reached = new ArrayList<Reached>();
@@ -509,7 +335,7 @@ public final class Apis implements Connections.Kept {
             switch (outcome) {
                 case Outcome.Done<Reached>(_, var value) -> reached.add(value);
                 case Outcome.Failed<Reached>(var node, var problem) ->
-                        invocation.out().detail(node + ": " + problem.getMessage());
+                        out.detail(node + ": " + problem.getMessage());
             }
         }
         reached.sort(Comparator.comparingInt(Reached::rank));
@@ -517,9 +343,9 @@ public final class Apis implements Connections.Kept {
     }
 
     private List<Machine> candidates() throws InterruptedException {
-        List<String> asked = invocation.selection().nodes();
+        List<String> asked = targets.selectors();
         if (!asked.isEmpty()) {
-            return NodeSelection.of(invocation, asked);
+            return selection.get().of(asked);
         }
         List<Machine> all = everybody();
         if (all.isEmpty()) {
@@ -549,7 +375,7 @@ public final class Apis implements Connections.Kept {
                 .map(machine ->
                         new Fanout.Job<>(
                                 machine.name(),
-                                () -> pinged(machine, waits.of(machine.name(), false, () -> true))))
+                                () -> pinged(machine, clients.briefPatience(machine))))
                 .toList();
     }
 
@@ -585,7 +411,6 @@ public final class Apis implements Connections.Kept {
 
     @Override
     public void end() {
-        clients.values().forEach(ClusterClient::close);
-        routes.close();
+        clients.close();
     }
 }

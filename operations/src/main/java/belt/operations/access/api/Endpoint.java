@@ -5,7 +5,8 @@ import belt.client.Credentials;
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.MachineLabels;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.nio.file.Files;
@@ -17,10 +18,10 @@ import java.util.Optional;
 
 /// How a docker client reaches a machine.
 ///
-/// @param invocation the command
+/// @param environment the operator's host
 /// @param cluster the machine's cluster
 /// @param machine as recorded
-public record Endpoint(Invocation invocation, ClusterState cluster, Machine machine) {
+public record Endpoint(Environment environment, ClusterState cluster, Machine machine) {
     /// `tcp://IP:2376`.
     ///
     /// @throws BeltException.Unreachable if the machine has no address
@@ -32,7 +33,7 @@ public record Endpoint(Invocation invocation, ClusterState cluster, Machine mach
     /// The port of its API.
     public int port() {
         String own = machine.labels().get(MachineLabels.ENGINE_PORT);
-        return own == null ? Apis.port(invocation) : Integer.parseInt(own);
+        return own == null ? Nodes.apiPort(environment) : Integer.parseInt(own);
     }
 
     /// Where `ca.pem`, `cert.pem` and `key.pem` are: Docker Machine's own for an imported machine that is not a node
@@ -46,7 +47,7 @@ public record Endpoint(Invocation invocation, ClusterState cluster, Machine mach
         boolean canIssue = Files.isWritable(cluster.folder().resolve("pki/ca-key.pem"));
         boolean due = canIssue || !Files.exists(own.resolve("cert.pem"));
         if (due && cluster.access().writes()) {
-            new ClusterKeys(cluster, invocation.environment().clock())
+            new ClusterKeys(cluster, environment.clock())
                     .ensureClientCertificate(System.getProperty("user.name", "operator"));
         }
         return own.toAbsolutePath();

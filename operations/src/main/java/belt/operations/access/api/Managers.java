@@ -1,12 +1,8 @@
 package belt.operations.access.api;
-import belt.operations.machines.node.ManagerSearch;
 
 import belt.client.NodeSummary;
 import belt.core.NaturalOrder;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Risks;
-import belt.operations.workspace.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,23 +30,6 @@ public record Managers(
     /// As a manager has listed them.
     public static Managers of(List<NodeSummary> nodes) {
         return new Managers(Optional.of(nodes), Set.of(), Set.of());
-    }
-
-    /// Queries nodes until one can tell.
-    public static Managers of(ClusterContext context) throws InterruptedException {
-        return of(context, context.cluster());
-    }
-
-    /// The same.
-    public static Managers of(Invocation invocation, ClusterState cluster)
-            throws InterruptedException {
-        return new ManagerSearch(invocation, cluster).run(true);
-    }
-
-    /// Queries only the active node and a few others: enough for a hint, not for a guard.
-    public static Managers ofSome(Invocation invocation, ClusterState cluster)
-            throws InterruptedException {
-        return new ManagerSearch(invocation, cluster).run(false);
     }
 
     /// Whether a machine is a manager, or a member of a cluster whose managers are unknown.

@@ -3,10 +3,9 @@ package belt.operations.access.api;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.NodeState;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.NodeFacts;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,37 +29,51 @@ import org.jspecify.annotations.Nullable;
 public final class NodeSelection {
     private static final int ASKED = 16;
 
-    private NodeSelection() {}
+    private final ClusterState cluster;
+    private final Supplier<Apis> apis;
+    private final Supplier<MachineListing> listing;
+    private final Reporter out;
+    private final int maxNames;
+
+    public NodeSelection(
+            ClusterState cluster,
+            Supplier<Apis> apis,
+            Supplier<MachineListing> listing,
+            Reporter out,
+            int maxNames) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.listing = listing;
+        this.out = out;
+        this.maxNames = maxNames;
+    }
 
     /// Among the machines on record of the cluster in use.
     ///
     /// @throws BeltException.NotFound if a name does not exist or nothing is left
     /// @throws BeltException.Unreachable if a role is requested and no manager answers
-    public static List<Machine> of(Invocation invocation, List<String> words)
-            throws InterruptedException {
-        ClusterState cluster = invocation.cluster();
-        Selector selector = Selector.of(words, invocation.limits().names());
+    public List<Machine> of(List<String> words) throws InterruptedException {
+        Selector selector = Selector.of(words, maxNames);
         if (!words.isEmpty() && selector.namesOnly()) {
             return cluster.inventory().require(selector.names());
         }
         List<Machine> all =
                 selector.asksForStates()
-                        ? MachineOperations.shown(ClusterContext.of(invocation, cluster)).machines()
+                        ? listing.get().shown().machines()
                         : cluster.inventory().machines();
-        return selector.select(all, facts(invocation, cluster, selector));
+        return selector.select(all, facts(selector));
     }
 
     /// The same; without words all machines that were made nodes.
-    public static List<Machine> orAllNodes(Invocation invocation, List<String> words)
-            throws InterruptedException {
+    public List<Machine> orAllNodes(List<String> words) throws InterruptedException {
         if (!words.isEmpty()) {
-            return of(invocation, words);
+            return of(words);
         }
-        List<Machine> nodes = Nodes.all(invocation.cluster());
+        List<Machine> nodes = Nodes.all(cluster);
         if (nodes.isEmpty()) {
             throw new BeltException.NotFound(
                             StateProblem.NO_MATCH,
-                            "no machine of " + invocation.cluster().name() + " is a node yet")
+                            "no machine of " + cluster.name() + " is a node yet")
                     .withRemedy("belt ls");
         }
         return nodes;
@@ -68,8 +82,8 @@ public final class NodeSelection {
     /// The only machine that a word selects.
     ///
     /// @throws BeltException.InvalidInput if there are several
-    public static Machine one(Invocation invocation, String word) throws InterruptedException {
-        List<Machine> machines = of(invocation, List.of(word));
+    public Machine one(String word) throws InterruptedException {
+        List<Machine> machines = of(List.of(word));
         if (machines.size() != 1) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
@@ -79,17 +93,14 @@ public final class NodeSelection {
     }
 
     /// Among these machines of a cluster.
-    public static List<Machine> among(
-            Invocation invocation, ClusterState cluster, List<String> words, List<Machine> all)
-            throws InterruptedException {
-        Selector selector = Selector.of(words, invocation.limits().names());
-        return selector.select(all, facts(invocation, cluster, selector));
+    public List<Machine> among(List<String> words, List<Machine> all) throws InterruptedException {
+        Selector selector = Selector.of(words, maxNames);
+        return selector.select(all, facts(selector));
     }
 
-    private static NodeFacts facts(Invocation invocation, ClusterState cluster, Selector selector)
-            throws InterruptedException {
+    private NodeFacts facts(Selector selector) throws InterruptedException {
         if (selector.asksForRoles() || selector.asksForLabels() || selector.asksForStates()) {
-            Optional<List<NodeSummary>> nodes = nodes(invocation, cluster);
+            Optional<List<NodeSummary>> nodes = nodes();
             if (nodes.isEmpty() && selector.asksForRoles()) {
                 throw new BeltException.Unreachable(
                                 SwarmProblem.NOBODY_ANSWERS,
@@ -127,9 +138,8 @@ public final class NodeSelection {
     /// What the cluster knows about its nodes: their roles, and labels that their machines may not have.
     ///
     /// @return empty if no manager answers
-    public static Optional<NodeFacts> known(Invocation invocation, ClusterState cluster)
-            throws InterruptedException {
-        return nodes(invocation, cluster).map(nodes -> facts(cluster, nodes));
+    public Optional<NodeFacts> known() throws InterruptedException {
+        return nodes().map(nodes -> facts(cluster, nodes));
     }
 
     private static NodeFacts facts(ClusterState cluster, List<NodeSummary> nodes) {
@@ -151,20 +161,14 @@ public final class NodeSelection {
     /// Among the nodes themselves, whether or not they are machines on record.
     ///
     /// @param all all nodes of the cluster
-    public static List<NodeSummary> nodes(
-            Invocation invocation,
-            ClusterState cluster,
-            List<String> words,
-            List<NodeSummary> all) {
+    public List<NodeSummary> nodes(List<String> words, List<NodeSummary> all) {
         var machines = new HashMap<String, Machine>();
         cluster.inventory().machines().forEach(each -> machines.put(each.name(), each));
         var byId = new LinkedHashMap<String, NodeSummary>();
         all.forEach(node -> byId.put(node.id(), node));
         List<Machine> asMachines =
                 all.stream().map(node -> asMachine(node, machines.get(node.hostname()))).toList();
-        return Selector.of(words, invocation.limits().names())
-                .select(asMachines, facts(cluster, all))
-                .stream()
+        return Selector.of(words, maxNames).select(asMachines, facts(cluster, all)).stream()
                 .flatMap(machine -> Optional.ofNullable(byId.get(machine.id())).stream())
                 .toList();
     }
@@ -185,8 +189,7 @@ public final class NodeSelection {
     }
 
     /// Queries the active node and some others: a cluster of thousands that is down must not delay the operator.
-    private static Optional<List<NodeSummary>> nodes(Invocation invocation, ClusterState cluster)
-            throws InterruptedException {
+    private Optional<List<NodeSummary>> nodes() throws InterruptedException {
         String active = cluster.activeHost().orElse("");
         List<Machine> machines =
                 cluster.inventory().machines().stream()
@@ -199,14 +202,14 @@ public final class NodeSelection {
                         .limit(ASKED)
                         .toList();
         try {
-            Apis apis = Apis.of(invocation, cluster);
-            for (Apis.Reached each : apis.answering(some)) {
+
+            for (Apis.Reached each : apis.get().answering(some)) {
                 if (each.manager()) {
                     return Optional.of(each.client().nodes().list());
                 }
             }
         } catch (BeltException.Unreachable e) {
-            invocation.out().detail(String.valueOf(e.getMessage()));
+            out.detail(String.valueOf(e.getMessage()));
         }
         return Optional.empty();
     }

@@ -4,7 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.SystemClient;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Limits;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,9 +20,8 @@ import java.util.List;
 public record NodeVersions(
         String node, String beltd, String engine, String kernel, String problem) {
     /// Asks nodes, many in parallel.
-    public static List<NodeVersions> of(ClusterContext clusterContext, Collection<Machine> machines)
+    public static List<NodeVersions> of(Apis apis, Limits limits, Collection<Machine> machines)
             throws InterruptedException {
-        Apis apis = Apis.of(clusterContext);
         List<Fanout.Job<NodeVersions>> jobs =
                 machines.stream()
                         .map(machine ->
@@ -31,8 +30,7 @@ public record NodeVersions(
                                         () -> read(machine.name(), apis.of(machine))))
                         .toList();
         var all = new ArrayList<NodeVersions>();
-        for (Outcome<NodeVersions> outcome :
-                new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+        for (Outcome<NodeVersions> outcome : new Fanout(limits.parallel()).run(jobs)) {
             all.add(
                     switch (outcome) {
                         case Outcome.Done<NodeVersions>(_, var versions) -> versions;

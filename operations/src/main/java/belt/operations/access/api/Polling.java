@@ -4,9 +4,11 @@ import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ProblemCode;
-import belt.operations.workspace.invocation.Invocation;
+import belt.core.StopRequest;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Asks a cluster again and again until something holds, for as long as `--timeout` allows. Managers that elect a leader or
 /// restart are waited for, and slow ones are asked less often, so that they have time for the work itself.
@@ -14,32 +16,41 @@ public final class Polling {
     private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
 
-    private final Invocation invocation;
-    private String trouble = "";
+    private final Duration timeout;
+    private final Reporter out;
+    private final StopRequest stop;
 
-    public Polling(Invocation invocation) {
-        this.invocation = invocation;
+    public Polling(Duration timeout, Reporter out, StopRequest stop) {
+        this.timeout = timeout;
+        this.out = out;
+        this.stop = stop;
     }
 
     /// @return false after the timeout
     /// @throws BeltException.Unreachable once no machine at all has answered for a minute
     public boolean until(Deadline.Condition condition) throws InterruptedException {
-        Deadline deadline = Deadline.in(invocation.limits().timeout());
+        return until(new AtomicReference<>(""), condition);
+    }
+
+    /// @param trouble receives the reason why the last attempt failed
+    private boolean until(AtomicReference<String> trouble, Deadline.Condition condition)
+            throws InterruptedException {
+        Deadline deadline = Deadline.in(timeout);
         Deadline dead = Deadline.in(ApiWaits.STANDSTILL);
         Deadline quiet = Deadline.in(MAX_INTERVAL);
         long took;
         do {
-            invocation.interrupts().check();
+            stop.check();
             long begun = System.nanoTime();
             try {
                 if (condition.holds()) {
                     return true;
                 }
-                trouble = "";
+                trouble.set("");
                 quiet = Deadline.in(MAX_INTERVAL);
                 dead = Deadline.in(ApiWaits.STANDSTILL);
             } catch (BeltException.Unreachable e) {
-                trouble = String.valueOf(e.getMessage());
+                trouble.set(String.valueOf(e.getMessage()));
                 if (e.code() != SwarmProblem.NOBODY_ANSWERS
                         && e.code() != ClientProblem.UNREACHABLE) {
                     dead = Deadline.in(ApiWaits.STANDSTILL);
@@ -47,7 +58,7 @@ public final class Polling {
                     throw e;
                 }
                 if (quiet.passed()) {
-                    invocation.out().say("waiting for the cluster: " + trouble);
+                    out.say("waiting for the cluster: " + e.getMessage());
                     quiet = Deadline.in(ApiWaits.STANDSTILL);
                 }
             }
@@ -66,22 +77,22 @@ public final class Polling {
             throws InterruptedException {
         Deadline quiet = Deadline.in(MAX_INTERVAL.multipliedBy(2));
         var said = new AtomicBoolean();
+        var trouble = new AtomicReference<>("");
         boolean held =
-                until(() -> {
-                    if (quiet.passed() && !said.getAndSet(true)) {
-                        invocation.out().say("waiting until " + what);
-                    }
-                    return condition.holds();
-                });
+                until(
+                        trouble,
+                        () -> {
+                            if (quiet.passed() && !said.getAndSet(true)) {
+                                out.say("waiting until " + what);
+                            }
+                            return condition.holds();
+                        });
         if (!held) {
             var late =
                     new BeltException.StillRunning(
-                            code,
-                            "waited "
-                                    + invocation.limits().timeout().toSeconds()
-                                    + " s until "
-                                    + what);
-            throw trouble.isEmpty() ? late : late.withDetail(trouble);
+                            code, "waited " + timeout.toSeconds() + " s until " + what);
+            String why = String.valueOf(trouble.get());
+            throw why.isEmpty() ? late : late.withDetail(why);
         }
     }
 }

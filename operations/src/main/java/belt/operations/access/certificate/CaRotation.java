@@ -9,7 +9,6 @@ import belt.model.NodeState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
-import belt.operations.workspace.invocation.Invocation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +16,16 @@ import java.util.Set;
 
 /// Waits until all nodes have followed a rotation of the cluster's CA, as the docker CLI counts: each has a certificate
 /// of the new CA and trusts no other.
-///
-/// @param invocation its timeout and Ctrl-C count
-/// @param apis finds a manager for every poll: the managers reconnect as well
-public record CaRotation(Invocation invocation, Apis apis) {
+public final class CaRotation {
+
+    private final Apis apis;
+    private final Polling polling;
+
+    /// @param apis finds a manager for every poll: the managers reconnect as well
+    public CaRotation(Apis apis, Polling polling) {
+        this.apis = apis;
+        this.polling = polling;
+    }
 
     /// @param progress shows how far each node is
     /// @return the new root certificate in PEM
@@ -29,7 +34,7 @@ public record CaRotation(Invocation invocation, Apis apis) {
         progress.expect(apis.manager().client().nodes().list().size());
         var done = new HashSet<String>();
         var behind = new ArrayList<NodeSummary>();
-        boolean over = new Polling(invocation).until(() -> isOver(progress, done, behind));
+        boolean over = polling.until(() -> isOver(progress, done, behind));
         if (!over) {
             throw late(behind);
         }

@@ -5,9 +5,8 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.access.ssh.ApiRoutes;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.state.ClusterState;
 import belt.pki.Pem;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -18,16 +17,35 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's certificates: those on record, and those that nodes present.
-///
-/// @param clusterContext the cluster
-public record CertificateInspector(ClusterContext clusterContext) {
+public final class CertificateInspector {
     private static final int MAX_WARNINGS = 5;
+
+    private final ClusterState cluster;
+    private final InstantSource clock;
+    private final Supplier<ApiRoutes> routes;
+    private final StoppedMachines stopped;
+    private final int parallel;
+
+    public CertificateInspector(
+            ClusterState cluster,
+            InstantSource clock,
+            Supplier<ApiRoutes> routes,
+            StoppedMachines stopped,
+            int parallel) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.routes = routes;
+        this.stopped = stopped;
+        this.parallel = parallel;
+    }
 
     /// The operator's certificates and, from the records, those of the machines' APIs. No machine is asked.
     public List<CertificateStatus> recorded(Collection<Machine> machines) {
@@ -38,7 +56,7 @@ public record CertificateInspector(ClusterContext clusterContext) {
                     CertificateStatus.of(
                             machine.name(),
                             CertificateStatus.Kind.SERVER,
-                            read(clusterContext.cluster().serverCertificate(machine.name())),
+                            read(cluster.serverCertificate(machine.name())),
                             now));
         }
         return List.copyOf(all);
@@ -49,15 +67,13 @@ public record CertificateInspector(ClusterContext clusterContext) {
             throws InterruptedException {
         Instant now = now();
         X509Certificate ca = ca();
-        var stopped = new StoppedMachines(clusterContext, clusterContext.cluster());
+
         var jobs =
                 machines.stream()
                         .map(machine ->
-                                new Fanout.Job<>(
-                                        machine.name(), () -> presented(machine, stopped, ca, now)))
+                                new Fanout.Job<>(machine.name(), () -> presented(machine, ca, now)))
                         .toList();
         var all = new ArrayList<>(ofOperator(now));
-        int parallel = clusterContext.limits().parallel();
         for (Outcome<CertificateStatus> outcome : new Fanout(parallel).run(jobs)) {
             all.add(
                     switch (outcome) {
@@ -96,18 +112,18 @@ public record CertificateInspector(ClusterContext clusterContext) {
     }
 
     private Instant now() {
-        return clusterContext.environment().clock().instant();
+        return clock.instant();
     }
 
     private List<CertificateStatus> ofOperator(Instant now) {
-        Path client = clusterContext.cluster().folder().resolve("certs/cert.pem");
+        Path client = cluster.folder().resolve("certs/cert.pem");
         return List.of(
                 CertificateStatus.of("operator", CertificateStatus.Kind.CA, ca(), now),
                 CertificateStatus.of("operator", CertificateStatus.Kind.CLIENT, read(client), now));
     }
 
     private @Nullable X509Certificate ca() {
-        return read(clusterContext.cluster().folder().resolve("certs/ca.pem"));
+        return read(cluster.folder().resolve("certs/ca.pem"));
     }
 
     private static @Nullable X509Certificate read(Path file) {
@@ -119,18 +135,17 @@ public record CertificateInspector(ClusterContext clusterContext) {
     }
 
     private CertificateStatus presented(
-            Machine machine, StoppedMachines stopped, @Nullable X509Certificate ca, Instant now) {
+            Machine machine, @Nullable X509Certificate ca, Instant now) {
         stopped.requireRunning(machine);
         if (machine.addresses().isEmpty()) {
             return CertificateStatus.silent(machine.name(), "the machine has no address");
         }
         String address = machine.addresses().getFirst();
         X509Certificate seen;
-        try (var route = new ApiRoutes(clusterContext, clusterContext.cluster())) {
+        try (var route = routes.get()) {
             ApiRoutes.Place place =
                     route.through(machine)
-                            .orElseGet(() ->
-                                    new ApiRoutes.Place(address, Nodes.apiPort(clusterContext)));
+                            .orElseGet(() -> new ApiRoutes.Place(address, route.port()));
             seen = PresentedCertificate.of(place.host(), place.port());
         }
         var status = CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, seen, now);

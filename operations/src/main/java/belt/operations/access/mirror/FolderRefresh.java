@@ -4,11 +4,13 @@ import belt.client.ClusterClient;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Brings what other operators did into a folder, for a command that does not take the {@link ClusterLock} or looks before it does. A
 /// folder that is not shared asks nobody.
@@ -21,51 +23,57 @@ public final class FolderRefresh {
     private static final Duration NOTICEABLE = Duration.ofMillis(900);
     private static final String SILENT_SINCE = "managers-silent";
 
-    private FolderRefresh() {}
+    private final ClusterState cluster;
+    private final Supplier<ManagerFinder> finder;
+    private final InstantSource clock;
+    private final Reporter out;
+
+    public FolderRefresh(
+            ClusterState cluster,
+            Supplier<ManagerFinder> finder,
+            InstantSource clock,
+            Reporter out) {
+        this.cluster = cluster;
+        this.finder = finder;
+        this.clock = clock;
+        this.out = out;
+    }
 
     /// Never fails: the folder stays as it is if no manager answers, another command is at work in it, or only a plan is asked for.
-    public static void run(Invocation invocation, ClusterState cluster)
-            throws InterruptedException {
+    public void run() throws InterruptedException {
         if (!cluster.isShared()) {
             return;
         }
-        ManagerFinder finder = ManagerFinder.of(invocation, cluster);
-        Instant now = invocation.environment().clock().instant();
+        finder.get().enableBorrowing();
+        Instant now = clock.instant();
         try {
-            if (invocation.planning() || isSilent(cluster, now)) {
+            if (!cluster.access().writes() || isSilent(cluster, now)) {
                 return;
             }
             Deadline noticeable = Deadline.in(NOTICEABLE);
-            Optional<ClusterClient> manager = finder.find(BRIEF);
+            Optional<ClusterClient> manager = finder.get().find(BRIEF);
             if (manager.isPresent()) {
-                pull(invocation, cluster, manager.get());
+                pull(manager.get());
             } else if (noticeable.passed()) {
                 cluster.write(SILENT_SINCE, now.getEpochSecond() + "\n");
             }
         } catch (BeltException e) {
-            invocation.out().detail("the folder was not refreshed: " + e.getMessage());
+            out.detail("the folder was not refreshed: " + e.getMessage());
         }
     }
 
     /// Whether other operators may have changed machines, and {@link #run} could not ask.
-    public static boolean isInDoubt(Invocation invocation, ClusterState cluster) {
-        return cluster.isShared()
-                && !invocation.planning()
-                && !ManagerFinder.of(invocation, cluster).hasFound();
+    public boolean isInDoubt() {
+        return cluster.isShared() && cluster.access().writes() && !finder.get().hasFound();
     }
 
-    private static void pull(Invocation invocation, ClusterState cluster, ClusterClient manager) {
-        var mirror =
-                new Mirror(
-                        cluster,
-                        Share.of(cluster),
-                        invocation.out(),
-                        invocation.environment().clock());
+    private void pull(ClusterClient manager) {
+        var mirror = new Mirror(cluster, Share.of(cluster), out, clock);
         Mirror.News news = mirror.fetch(manager.mirror()::read);
         if (news.isEmpty()) {
             return;
         }
-        try (var _ = cluster.lock("refresh", invocation.environment().clock())) {
+        try (var _ = cluster.lock("refresh", clock)) {
             if (Agreed.markOf(cluster).equals(news.known())) {
                 mirror.pull(news);
             }

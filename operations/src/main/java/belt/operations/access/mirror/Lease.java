@@ -5,10 +5,11 @@ import belt.client.mirror.LeaseAnswer;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.core.StopRequest;
 import belt.operations.workspace.cluster.CreatorLabel;
-import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Halt;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
 import belt.pki.CertificateRejected;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A command's lease on a cluster's machines. A thread renews it and sends the folder's changes; where no manager answers it keeps trying,
 /// since the command may be making or starting the cluster. Until {@link #keep} the command's thread owns the fields, then that thread.
-final class Lease {
+public final class Lease {
     /// How long the lease of a killed command keeps others waiting.
     private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -38,11 +39,15 @@ final class Lease {
     /// Names the holder while there may be one. Whoever has the folder's lock knows that it has ended.
     private static final String FILE = "lease";
 
-    private final ClusterContext context;
     private final ClusterState cluster;
+    private final ManagerFinder finder;
+    private final Halt halt;
+    private final Environment environment;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final Duration timeout;
     private final Share share;
     private final String command;
-    private final ManagerFinder finder;
     private final Mirror mirror;
     private final String holder = RandomId.next();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -52,13 +57,25 @@ final class Lease {
     private volatile @Nullable String lost;
     private volatile boolean sent;
 
-    Lease(ClusterContext context, Share share, String command) {
-        this.context = context;
-        this.cluster = context.cluster();
-        this.share = share;
+    public Lease(
+            ClusterState cluster,
+            ManagerFinder finder,
+            Halt halt,
+            Environment environment,
+            Reporter out,
+            StopRequest stop,
+            Duration timeout,
+            String command) {
+        this.cluster = cluster;
+        this.finder = finder;
+        this.halt = halt;
+        this.environment = environment;
+        this.out = out;
+        this.stop = stop;
+        this.timeout = timeout;
+        this.share = Share.of(cluster);
         this.command = command;
-        this.finder = ManagerFinder.of(context, cluster);
-        this.mirror = new Mirror(cluster, share, context.out(), context.environment().clock());
+        this.mirror = new Mirror(cluster, share, out, environment.clock());
     }
 
     /// Waits for the lease, and brings folder and mirror in line; does neither if no manager answers.
@@ -67,7 +84,8 @@ final class Lease {
     /// @throws BeltException.Conflict if another command keeps it for longer than the timeout
     /// @throws BeltException.MissingCredentials if the operator of a personal folder is not let in
     void take(boolean replacing) throws InterruptedException {
-        Deadline deadline = Deadline.in(context.limits().timeout());
+        finder.enableBorrowing();
+        Deadline deadline = Deadline.in(timeout);
         String awaited = "";
         while (true) {
             Optional<String> other = attempt(replacing);
@@ -77,9 +95,9 @@ final class Lease {
             String what = "cluster " + cluster.name() + " is being changed by " + other.get();
             if (!what.equals(awaited)) {
                 awaited = what;
-                context.out().say("waiting: " + what);
+                out.say("waiting: " + what);
             }
-            context.interrupts().check();
+            stop.check();
             if (!deadline.pause(POLL_INTERVAL)) {
                 throw new BeltException.Conflict(StateProblem.LEASED, what);
             }
@@ -105,7 +123,7 @@ final class Lease {
                 }
                 FolderRefresh.answered(cluster);
                 if (share == Share.ADMIN) { // now, since the command may restart the managers
-                    LentKeys.of(context, cluster).all();
+                    finder.enableBorrowing().all();
                 }
             }
             return other;
@@ -125,9 +143,9 @@ final class Lease {
         String text =
                 why + ": working from this folder alone, which may lack what other operators did";
         if (cluster.isShared() && !cluster.inventory().isEmpty()) {
-            context.out().warn(text);
+            out.warn(text);
         } else {
-            context.out().detail(text);
+            out.detail(text);
         }
     }
 
@@ -145,7 +163,7 @@ final class Lease {
     }
 
     private String who() {
-        String login = CreatorLabel.of(context.environment());
+        String login = CreatorLabel.of(environment);
         return cluster.read("certs/cert.pem")
                 .filter(_ -> cluster.isPersonal())
                 .map(text -> Pem.certificates(text).getFirst())
@@ -232,7 +250,7 @@ final class Lease {
                 lose(String.valueOf(e.getMessage()));
             }
         } catch (BeltException e) { // a leader is elected, or the manager is being restarted
-            context.out().detail("the lease was not renewed: " + e.getMessage());
+            out.detail("the lease was not renewed: " + e.getMessage());
         }
     }
 
@@ -249,7 +267,7 @@ final class Lease {
 
     private void lose(String why) {
         lost = why;
-        Halt.of(context).request();
+        halt.request();
     }
 
     /// Why the command has no right to continue; empty while it has.
@@ -276,5 +294,14 @@ final class Lease {
             Thread.currentThread().interrupt();
         }
         return sent;
+    }
+
+    /// Clears the stop request that a lost lease has made.
+    ///
+    /// @return whether it has cut any work short
+    boolean clearHalt() {
+        boolean noticed = halt.wasNoticed();
+        halt.end();
+        return noticed;
     }
 }

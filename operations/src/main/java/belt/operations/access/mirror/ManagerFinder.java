@@ -4,18 +4,13 @@ import belt.client.ClusterClient;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.StopRequest;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.StoppedMachines;
-import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;
-import belt.operations.workspace.invocation.Invocation;
-import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +20,7 @@ import java.util.stream.Collectors;
 
 /// Finds a manager for the mirror, quickly and without a word: everything works without one. It has connections of its own, on which
 /// no key is borrowed, since the keys come by them. Thread-safe.
-final class ManagerFinder implements Connections.Kept {
+public final class ManagerFinder implements Connections.Kept {
     /// As many as are asked at once: a dead cluster of thousands costs one timeout.
     private static final int SOME = 16;
 
@@ -34,39 +29,23 @@ final class ManagerFinder implements Connections.Kept {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    private final Invocation quiet;
     private final ClusterState cluster;
+    private final Apis apis;
+    private final LentKeys lentKeys;
+
     private volatile boolean answered;
 
-    private ManagerFinder(Invocation invocation, ClusterState cluster) {
+    /// @param apis used by this finder alone, which closes them
+    public ManagerFinder(ClusterState cluster, Apis apis, LentKeys lentKeys) {
         this.cluster = cluster;
-        this.quiet =
-                new CommandSession(
-                        invocation.environment(),
-                        Reporter.SILENT,
-                        invocation.prompt(),
-                        StopRequest.NEVER,
-                        invocation.access(),
-                        invocation.limits(),
-                        new Invocation.Selection(Optional.of(cluster.name()), List.of()),
-                        invocation.strictHostKeys(),
-                        invocation.command(),
-                        new Connections());
+        this.apis = apis;
+        this.lentKeys = lentKeys;
     }
 
-    private record Of(Path folder) {}
-
-    /// That of a command, whose personal folder borrows the cluster's keys through it from now on.
-    static ManagerFinder of(Invocation invocation, ClusterState cluster) {
-        ManagerFinder finder =
-                invocation
-                        .connections()
-                        .of(
-                                new Of(cluster.folder()),
-                                ManagerFinder.class,
-                                () -> new ManagerFinder(invocation, cluster));
-        LentKeys.of(invocation, cluster).from(finder::borrowKeys);
-        return finder;
+    /// Lets a personal folder borrow the cluster's keys through this finder from now on.
+    public LentKeys enableBorrowing() {
+        lentKeys.from(this::borrowKeys);
+        return lentKeys;
     }
 
     /// A manager that knows a leader.
@@ -115,7 +94,7 @@ final class ManagerFinder implements Connections.Kept {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        Apis apis = Apis.watching(quiet, cluster);
+
         int some = Math.min(SOME, all.size());
         Optional<Apis.Reached> best = apis.findBest(all.subList(0, some), patience);
         // a worker that answers proves that there is a cluster, whose managers may be any
@@ -172,6 +151,6 @@ final class ManagerFinder implements Connections.Kept {
 
     @Override
     public void end() {
-        quiet.connections().close();
+        apis.end();
     }
 }

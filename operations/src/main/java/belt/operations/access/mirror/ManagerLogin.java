@@ -8,8 +8,7 @@ import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.invocation.CommandSession;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,29 +60,20 @@ public record ManagerLogin(String user, String host, int port) {
     ///
     /// @param key a private key to try first; null for none
     /// @throws BeltException.NotFound if the cluster has no mirror
-    public MirroredFolder fetch(Invocation invocation, @Nullable Path key) {
+    public MirroredFolder fetch(
+            Function<ClusterState, ApiRoutes> routesFor,
+            Environment environment,
+            Duration timeout,
+            @Nullable Path key) {
         Path scratch = temporaryFolder();
         // the first contact is pinned in a folder of its own, also in a plan
-        var session =
-                new CommandSession(
-                        invocation.environment(),
-                        invocation.out(),
-                        invocation.prompt(),
-                        invocation.interrupts(),
-                        Access.READ_WRITE,
-                        invocation.limits(),
-                        invocation.selection(),
-                        invocation.strictHostKeys(),
-                        invocation.command(),
-                        invocation.connections());
+
         var folder = new ClusterState(scratch.resolve("login"), Access.READ_WRITE);
         folder.makeSecretFolder(folder.folder());
-        try (var routes = new ApiRoutes(session, folder)) {
-            Machine machine = machine(invocation, key);
+        try (var routes = routesFor.apply(folder)) {
+            Machine machine = machine(environment, key);
             // the socket asks for no certificate, but a client has one
-            new ClusterKeys(folder, invocation.environment().clock())
-                    .ensureClientCertificate("nobody");
-            Duration timeout = invocation.limits().timeout();
+            new ClusterKeys(folder, environment.clock()).ensureClientCertificate("nobody");
             try (var client =
                     ClusterClient.of(
                             Credentials.read(folder.certificates()),
@@ -99,9 +90,9 @@ public record ManagerLogin(String user, String host, int port) {
         }
     }
 
-    private Machine machine(Invocation invocation, @Nullable Path key) {
+    private Machine machine(Environment environment, @Nullable Path key) {
         SshHost configured =
-                SshConfig.read(SshConfig.Operator.of(invocation.environment().env()))
+                SshConfig.read(SshConfig.Operator.of(environment.env()))
                         .host(host, user.isEmpty() ? null : user, port);
         return Machine.named(host, host, "generic", "")
                 .addresses(List.of(configured.name()))

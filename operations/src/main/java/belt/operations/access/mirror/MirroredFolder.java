@@ -5,7 +5,6 @@ import belt.client.mirror.MirrorParts;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.NaturalOrder;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
@@ -64,15 +63,13 @@ public final class MirroredFolder {
     }
 
     /// A folder as it is, with the keys that a personal one borrows.
-    public static MirroredFolder of(ClusterContext context) {
-        ClusterState cluster = context.cluster();
+    public static MirroredFolder of(
+            ClusterState cluster, InstantSource clock, ManagerFinder finder) {
         Share share = Share.of(cluster);
-        var entries =
-                new HashMap<>(
-                        new FolderEntries(cluster, share, context.environment().clock()).read());
+        var entries = new HashMap<>(new FolderEntries(cluster, share, clock).read());
         if (share != Share.OWNER) {
-            ManagerFinder.of(context, cluster);
-            entries.putAll(LentKeys.of(context, cluster).all());
+
+            entries.putAll(finder.enableBorrowing().all());
         }
         return new MirroredFolder(cluster.name(), entries, Agreed.of(cluster));
     }

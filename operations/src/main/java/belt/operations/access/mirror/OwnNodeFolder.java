@@ -8,8 +8,8 @@ import belt.client.link.UnixLink;
 import belt.core.RandomId;
 import belt.model.group.GroupLabels;
 import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Workspace;
 import belt.provision.system.NodePaths;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,17 +17,23 @@ import java.time.InstantSource;
 
 /// Makes a cluster's folder for a belt that runs as root on one of its managers.
 public final class OwnNodeFolder {
-    private OwnNodeFolder() {}
+    private final Workspace workspace;
+    private final InstantSource clock;
+    private final Duration timeout;
+
+    public OwnNodeFolder(Workspace workspace, InstantSource clock, Duration timeout) {
+        this.workspace = workspace;
+        this.clock = clock;
+        this.timeout = timeout;
+    }
 
     /// @throws BeltException.NotFound if the cluster has no mirror
-    public static void fill(Invocation invocation) {
-        InstantSource clock = invocation.environment().clock();
+    public void fill() {
         // the socket asks for no certificate, but a client has one
-        ClusterState scratch = invocation.workspace().prepare("scratch-" + RandomId.next());
+        ClusterState scratch = workspace.prepare("scratch-" + RandomId.next());
         MirroredFolder mirrored;
         try {
             new ClusterKeys(scratch, clock).ensureClientCertificate("nobody");
-            Duration timeout = invocation.limits().timeout();
             try (var client =
                     ClusterClient.of(
                             Credentials.read(scratch.certificates()),
@@ -41,7 +47,7 @@ public final class OwnNodeFolder {
         } finally {
             scratch.remove();
         }
-        new ClusterKeys(mirrored.writeOwn(invocation.workspace(), clock), clock)
+        new ClusterKeys(mirrored.writeOwn(workspace, clock), clock)
                 .ensureClientCertificate(GroupLabels.SERVICE);
     }
 }

@@ -1,7 +1,6 @@
 package belt.operations.access.operator;
 
 import belt.operations.access.mirror.MirroredFolder;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.TranslatedServers;
@@ -11,22 +10,38 @@ import belt.provision.ssh.key.SshKeyPair;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What another operator gets: a folder in which `belt` and docker clients work with the cluster. It holds a `.belt` with
 /// the cluster's machines and the operator's own keys, but not the cluster's SSH key or the CA.
-///
-/// @param context the cluster that it is for, in whose own folder it lies
-/// @param operator the operator's name
-record OperatorFolder(ClusterContext context, String operator) {
+public final class OperatorFolder {
+
+    private final ClusterState cluster;
+    private final Supplier<MirroredFolder> mirrored;
+    private final InstantSource clock;
+    private final String operator;
+
+    /// @param operator the operator's name
+    public OperatorFolder(
+            ClusterState cluster,
+            Supplier<MirroredFolder> mirrored,
+            InstantSource clock,
+            String operator) {
+        this.cluster = cluster;
+        this.mirrored = mirrored;
+        this.clock = clock;
+        this.operator = operator;
+    }
+
     /// Writes it anew.
     ///
     /// @param certificates the content of `ca.pem`, `key.pem` and `cert.pem`
     void write(Map<String, byte[]> certificates) {
-        ClusterState cluster = context.cluster();
         Workspace workspace = emptied();
         ClusterState copy = workspace.create(cluster.name(), cluster.config().driver(), Map.of());
         copy.save(cluster.config());
@@ -40,9 +55,7 @@ record OperatorFolder(ClusterContext context, String operator) {
 
     /// The same with all that is needed to change machines.
     void writeForAdmin(Map<String, byte[]> certificates, @Nullable SshKeyPair key) {
-        ClusterState copy =
-                MirroredFolder.of(context)
-                        .writePersonal(emptied(), certificates, context.environment().clock());
+        ClusterState copy = mirrored.get().writePersonal(emptied(), certificates, clock);
         if (key != null) {
             copy.writeSecret(
                     copy.sshKey(), key.privateKey().reveal().getBytes(StandardCharsets.US_ASCII));
@@ -52,7 +65,6 @@ record OperatorFolder(ClusterContext context, String operator) {
 
     /// Nothing of an earlier role stays. A folder with the disks of local machines is not removed, and then refused.
     private Workspace emptied() {
-        ClusterState cluster = context.cluster();
         cluster.makeSecretFolder(path());
         var workspace = new Workspace(path().resolve(".belt"), cluster.access());
         workspace
@@ -63,11 +75,11 @@ record OperatorFolder(ClusterContext context, String operator) {
     }
 
     Path path() {
-        return context.cluster().folder().resolve("operators").resolve(operator);
+        return cluster.folder().resolve("operators").resolve(operator);
     }
 
     /// For `DOCKER_CERT_PATH`.
     Path certificates() {
-        return path().resolve(".belt").resolve(context.cluster().name()).resolve("certs");
+        return path().resolve(".belt").resolve(cluster.name()).resolve("certs");
     }
 }

@@ -8,13 +8,12 @@ import belt.core.CoreProblem;
 import belt.core.Nearest;
 import belt.core.Outcome;
 import belt.core.Words;
-import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
-import belt.operations.workspace.cluster.OutcomeSummary;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Exclusive;
@@ -42,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The operators of a cluster: makes their certificates here, and tells the cluster of them, so
@@ -49,24 +49,29 @@ import java.util.stream.Collectors;
 public final class Operators {
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._@-]{0,62}";
 
-    private final ClusterContext context;
     private final ClusterState cluster;
+    private final ClusterKeys clusterKeys;
+    private final KeyDelivery keyDelivery;
+    private final Function<String, OperatorFolder> folders;
+    private final InstantSource clock;
+    private final Reporter out;
     private final ClusterClient manager;
 
-    private final InstantSource clock;
-
-    private Operators(ClusterContext context, ClusterClient manager) {
-        this.context = context;
-        this.cluster = context.cluster();
+    public Operators(
+            ClusterState cluster,
+            ClusterKeys clusterKeys,
+            KeyDelivery keyDelivery,
+            Function<String, OperatorFolder> folders,
+            InstantSource clock,
+            Reporter out,
+            ClusterClient manager) {
+        this.cluster = cluster;
+        this.clusterKeys = clusterKeys;
+        this.keyDelivery = keyDelivery;
+        this.folders = folders;
+        this.clock = clock;
+        this.out = out;
         this.manager = manager;
-
-        this.clock = context.environment().clock();
-    }
-
-    /// @throws BeltException.Unreachable if no manager answers
-    public static Operators of(ClusterContext context) throws InterruptedException {
-        Apis apis = Apis.of(context);
-        return new Operators(context, apis.manager().client());
     }
 
     /// What a new operator needs.
@@ -88,7 +93,7 @@ public final class Operators {
     public Made create(Operator operator, Duration validity, Exclusive lock)
             throws InterruptedException {
         checkName(operator.name());
-        var folder = new OperatorFolder(context, operator.name());
+        OperatorFolder folder = folders.apply(operator.name());
         if (operator.role() != OperatorRole.ADMIN) {
             folder.write(issue(operator, validity).files());
             return new Made(folder.path(), folder.certificates());
@@ -108,17 +113,16 @@ public final class Operators {
                                     key.publicLine()));
 
                     Map<String, BeltException> failed =
-                            new KeyDelivery(context)
-                                    .deliver(running(keys.lacking(cluster.inventory().machines())));
+                            keyDelivery.deliver(
+                                    running(keys.lacking(cluster.inventory().machines())));
                     if (!failed.isEmpty()) {
-                        context.out()
-                                .warn(
-                                        Risks.named(List.copyOf(failed.keySet()))
-                                                + ": the SSH key of "
-                                                + operator.name()
-                                                + " is not there ("
-                                                + failed.values().iterator().next().getMessage()
-                                                + "); the cluster's key is borrowed instead");
+                        out.warn(
+                                Risks.named(List.copyOf(failed.keySet()))
+                                        + ": the SSH key of "
+                                        + operator.name()
+                                        + " is not there ("
+                                        + failed.values().iterator().next().getMessage()
+                                        + "); the cluster's key is borrowed instead");
                     }
                     return issued;
                 });
@@ -137,7 +141,7 @@ public final class Operators {
     private record Issued(X509Certificate certificate, Map<String, byte[]> files) {}
 
     private Issued issue(Operator operator, Duration validity) {
-        OperatorCa ca = ClusterKeys.of(context).operatorCa();
+        OperatorCa ca = clusterKeys.operatorCa();
         var pair = OperatorCa.newKeyPair();
         var issued = ca.client(pair.getPublic(), operator, validity);
         add(
@@ -240,8 +244,7 @@ public final class Operators {
             keys.remove(ended);
 
             Map<String, BeltException> failed =
-                    new KeyDelivery(context)
-                            .deliver(running(keys.outdated(cluster.inventory().machines())));
+                    keyDelivery.deliver(running(keys.outdated(cluster.inventory().machines())));
             var byReason = new LinkedHashMap<String, List<String>>();
             List<Machine> left = keys.outdated(cluster.inventory().machines());
             for (Machine machine : left) {
@@ -272,7 +275,7 @@ public final class Operators {
     public X509Certificate read(Path file) {
         try {
             X509Certificate certificate = Pem.certificates(Files.readString(file)).getFirst();
-            certificate.verify(ClusterKeys.of(context).operatorCa().root().getPublicKey());
+            certificate.verify(clusterKeys.operatorCa().root().getPublicKey());
             Operator.of(certificate);
             return certificate;
         } catch (IOException | GeneralSecurityException e) {

@@ -5,9 +5,11 @@ import belt.client.link.Link;
 import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.StopRequest;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.TranslatedServers;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 /// The ways through SSH to APIs that the operator does not reach directly: to the port of a server behind a router, and to
 /// the socket of a node without a certificate. They end when this is closed. Thread-safe.
@@ -32,16 +35,32 @@ public final class ApiRoutes implements AutoCloseable {
     /// A server that let nobody in may be rebooting.
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-    private final Invocation invocation;
     private final ClusterState cluster;
+    private final Supplier<ClusterSsh> ssh;
+    private final Environment environment;
+    private final Reporter out;
+    private final StopRequest stop;
     private final Map<String, Optional<PortTunnel>> byMachine = new ConcurrentHashMap<>();
     private final Map<String, Deadline> failed = new ConcurrentHashMap<>();
     private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
 
-    public ApiRoutes(Invocation invocation, ClusterState cluster) {
-        this.invocation = invocation;
+    public ApiRoutes(
+            ClusterState cluster,
+            Supplier<ClusterSsh> ssh,
+            Environment environment,
+            Reporter out,
+            StopRequest stop) {
         this.cluster = cluster;
+        this.ssh = ssh;
+        this.environment = environment;
+        this.out = out;
+        this.stop = stop;
+    }
+
+    /// The port of the nodes' API.
+    public int port() {
+        return Nodes.apiPort(environment);
     }
 
     /// Where to connect to an API.
@@ -50,7 +69,7 @@ public final class ApiRoutes implements AutoCloseable {
     /// The near end of a tunnel to a machine's API; empty if its own address is to be used.
     public Optional<Place> through(Machine machine) {
         if (new TranslatedServers(cluster).find(machine).isEmpty()
-                || Nodes.apiPort(invocation) != ClusterClient.PORT) {
+                || port() != ClusterClient.PORT) {
             return Optional.empty();
         }
         Optional<PortTunnel> tunnel = byMachine.getOrDefault(machine.name(), Optional.empty());
@@ -83,14 +102,10 @@ public final class ApiRoutes implements AutoCloseable {
     private Optional<PortTunnel> open(Machine machine) {
         try {
             return Optional.of(
-                    PortTunnel.open(
-                            new ClusterSsh(invocation, cluster),
-                            machine,
-                            PortTunnel.HOST,
-                            ClusterClient.PORT));
+                    PortTunnel.open(ssh.get(), machine, PortTunnel.HOST, ClusterClient.PORT));
         } catch (BeltException e) {
             failed.put(machine.name(), Deadline.in(RETRY_INTERVAL));
-            invocation.out().detail(machine.name() + ": no API through SSH: " + e.getMessage());
+            out.detail(machine.name() + ": no API through SSH: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -99,8 +114,7 @@ public final class ApiRoutes implements AutoCloseable {
 
     /// Whether a machine's socket takes the place of its port, if that refuses connections.
     public boolean hasSocket(Machine machine) {
-        return Nodes.lacksCertificate(cluster, machine)
-                && Nodes.apiPort(invocation) == ClusterClient.PORT;
+        return Nodes.lacksCertificate(cluster, machine) && port() == ClusterClient.PORT;
     }
 
     /// For a machine with {@link #hasSocket}. Its port comes first: somebody else may have given it a certificate.
@@ -140,8 +154,7 @@ public final class ApiRoutes implements AutoCloseable {
 
     private NodeSocket socket(Machine machine) {
         return sockets.computeIfAbsent(
-                machine.name(),
-                _ -> new NodeSocket(invocation, new ClusterSsh(invocation, cluster)));
+                machine.name(), _ -> new NodeSocket(ssh.get(), cluster.access(), out, stop));
     }
 
     private static BeltException noWay(Machine machine, BeltException ssh, Exception cause) {

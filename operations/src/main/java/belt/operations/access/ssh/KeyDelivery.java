@@ -2,9 +2,11 @@ package belt.operations.access.ssh;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.StopRequest;
 import belt.core.shell.ShellScript;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
@@ -20,10 +22,29 @@ import java.util.stream.Collectors;
 
 /// Brings the `authorized_keys` of machines in line with the {@link AdminKeys}. Only lines with belt's mark are touched. The caller holds
 /// the cluster's lock.
-public record KeyDelivery(ClusterContext context) {
+public final class KeyDelivery {
     /// Reads the new lines from its input. `$1` is the mark. The file is replaced by a rename, so a full disk locks nobody out.
     private static final String SCRIPT =
             ShellScript.load(KeyDelivery.class, "write-authorized-keys.sh").text();
+
+    private final ClusterState cluster;
+    private final ClusterKeys clusterKeys;
+    private final ClusterSsh ssh;
+    private final Limits limits;
+    private final StopRequest stop;
+
+    public KeyDelivery(
+            ClusterState cluster,
+            ClusterKeys clusterKeys,
+            ClusterSsh ssh,
+            Limits limits,
+            StopRequest stop) {
+        this.cluster = cluster;
+        this.clusterKeys = clusterKeys;
+        this.ssh = ssh;
+        this.limits = limits;
+        this.stop = stop;
+    }
 
     /// Gives machines the present keys and takes the others from them.
     ///
@@ -33,7 +54,7 @@ public record KeyDelivery(ClusterContext context) {
         if (machines.isEmpty()) {
             return failed;
         }
-        var keys = new AdminKeys(context.cluster());
+        var keys = new AdminKeys(cluster);
         Set<Machine> hadSome = Set.copyOf(keys.outdated(machines));
         keys.changing(machines);
         Set<String> entered = ConcurrentHashMap.newKeySet();
@@ -44,7 +65,7 @@ public record KeyDelivery(ClusterContext context) {
                         ? ""
                         : clusterLine();
         List<Outcome<Machine>> outcomes =
-                new SshFanout(context, new ClusterSsh(context).client(machines), 0)
+                new SshFanout(limits, stop, ssh.client(machines), 0)
                         .run(
                                 machines,
                                 (machine, session) -> {
@@ -72,7 +93,7 @@ public record KeyDelivery(ClusterContext context) {
 
     /// Takes all of belt's keys from a server that leaves the cluster.
     public void clear(SshSession session) throws InterruptedException {
-        if (context.cluster().read(AdminKeys.KEYS).isPresent()) {
+        if (cluster.read(AdminKeys.KEYS).isPresent()) {
             run(session, mark("belt-admin"), "");
             run(session, mark("belt-cluster"), "");
         }
@@ -109,11 +130,11 @@ public record KeyDelivery(ClusterContext context) {
     }
 
     private String clusterLine() {
-        String[] words = ClusterKeys.of(context).sshPublicKey().split(" ", -1);
+        String[] words = clusterKeys.sshPublicKey().split(" ", -1);
         return words[0] + " " + words[1] + mark("belt-cluster") + "\n";
     }
 
     private String mark(String kind) {
-        return " " + kind + ":" + context.cluster().name() + ":";
+        return " " + kind + ":" + cluster.name() + ":";
     }
 }

@@ -2,7 +2,9 @@ package belt.operations.access.ssh;
 
 import belt.client.link.Link;
 import belt.core.BeltException;
-import belt.operations.workspace.invocation.Invocation;
+import belt.core.StopRequest;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.Access;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteStream;
@@ -29,16 +31,20 @@ import org.jspecify.annotations.Nullable;
 final class NodeSocket implements AutoCloseable {
     private static final String GROUP = "belt";
 
-    private final Invocation invocation;
     private final ClusterSsh ssh;
+    private final Access access;
+    private final Reporter out;
+    private final StopRequest stop;
     private @Nullable SshSession session;
     private @Nullable Forward forward;
 
     private record Forward(Path file, SocketForward listener) {}
 
-    NodeSocket(Invocation invocation, ClusterSsh ssh) {
-        this.invocation = invocation;
+    NodeSocket(ClusterSsh ssh, Access access, Reporter out, StopRequest stop) {
         this.ssh = ssh;
+        this.access = access;
+        this.out = out;
+        this.stop = stop;
     }
 
     /// A new connection.
@@ -82,17 +88,13 @@ final class NodeSocket implements AutoCloseable {
         SshSession first = client.connect(ClusterSsh.target(machine));
         boolean kept = false;
         try {
-            kept = !invocation.access().writes() || mayUseSocket(first);
+            kept = !access.writes() || mayUseSocket(first);
             if (kept) {
                 return first;
             }
             var join = new Step.JoinGroup(machine.ssh().user(), GROUP);
             new StepRunner(BundleCarrier.upload())
-                    .run(
-                            first,
-                            new Plan(machine.name(), List.of(join), List.of()),
-                            _ -> {},
-                            invocation.interrupts());
+                    .run(first, new Plan(machine.name(), List.of(join), List.of()), _ -> {}, stop);
         } finally {
             if (!kept) {
                 first.close();
@@ -114,7 +116,7 @@ final class NodeSocket implements AutoCloseable {
             try {
                 Files.deleteIfExists(forward.file().getParent());
             } catch (IOException e) {
-                invocation.out().detail("a temporary folder stays: " + e.getMessage());
+                out.detail("a temporary folder stays: " + e.getMessage());
             }
             forward = null;
         }

@@ -3,7 +3,8 @@ package belt.operations.access.ssh;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.workspace.credential.SecretSource;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Prompt;
 import belt.provision.ssh.SudoPasswords;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class OperatorSudoPasswords implements SudoPasswords {
     private static final String VARIABLE = "BELT_SUDO_PASSWORD";
 
-    private final Invocation invocation;
+    private final Environment environment;
+    private final Prompt prompt;
 
     /// Held while the password is fetched: a command may take its time, or ask something.
     private final ReentrantLock fetching = new ReentrantLock();
@@ -25,23 +27,22 @@ final class OperatorSudoPasswords implements SudoPasswords {
     private @Nullable Secret fetched;
     private @Nullable BeltException failure;
 
-    OperatorSudoPasswords(Invocation invocation) {
-        this.invocation = invocation;
+    OperatorSudoPasswords(Environment environment, Prompt prompt) {
+        this.environment = environment;
+        this.prompt = prompt;
     }
 
     @Override
     public Optional<Secret> find(SshTarget target, Predicate<Secret> right)
             throws InterruptedException {
-        Optional<String> source = invocation.environment().variable(VARIABLE);
+        Optional<String> source = environment.variable(VARIABLE);
         if (source.isPresent()) {
             return Optional.of(fetch(source.get()));
         }
         String question = "Password of " + target.user() + " for sudo:";
         try {
             return Optional.of(
-                    invocation
-                            .prompt()
-                            .secret(question, right)
+                    prompt.secret(question, right)
                             .orElseThrow(
                                     () -> unknown(target, "what was typed is not the right one")));
         } catch (BeltException.Refused e) {
@@ -57,9 +58,7 @@ final class OperatorSudoPasswords implements SudoPasswords {
 
     /// Has a password only where the variable names its place.
     SudoPasswords withoutAsking() {
-        return invocation.environment().variable(VARIABLE).isPresent()
-                ? this
-                : SudoPasswords.none();
+        return environment.variable(VARIABLE).isPresent() ? this : SudoPasswords.none();
     }
 
     private Secret fetch(String source) throws InterruptedException {
@@ -70,9 +69,7 @@ final class OperatorSudoPasswords implements SudoPasswords {
             }
             Secret known = fetched;
             if (known == null) {
-                known =
-                        SecretSource.parse(VARIABLE, source)
-                                .fetch(invocation.environment(), VARIABLE);
+                known = SecretSource.parse(VARIABLE, source).fetch(environment, VARIABLE);
                 fetched = known;
             }
             return known;

@@ -6,7 +6,6 @@ import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.StopRequest;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Limits;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
@@ -48,21 +47,22 @@ public final class SshFanout {
     private final StopRequest stop;
 
     /// @param retries how often a failed login is repeated; what was begun on a machine never is
-    public SshFanout(Invocation invocation, SshClient client, int retries) {
-        this(invocation, client, retries, ClusterSsh::target);
+    public SshFanout(Limits limits, StopRequest stop, SshClient client, int retries) {
+        this(limits, stop, client, retries, ClusterSsh::target);
     }
 
     /// @param route where to log in to a machine
     public SshFanout(
-            Invocation invocation,
+            Limits limits,
+            StopRequest stop,
             SshClient client,
             int retries,
             Function<Machine, SshTarget> route) {
         this.client = client;
         this.route = route;
-        this.limits = invocation.limits();
+        this.limits = limits;
         this.retries = retries;
-        this.stop = invocation.interrupts();
+        this.stop = stop;
     }
 
     /// Works on all machines.

@@ -3,7 +3,8 @@ package belt.operations.access.ssh;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Fanout;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.connect.SshProblem;
@@ -29,7 +30,9 @@ import java.util.stream.Collectors;
 final class StrictFirstContact implements FirstContact {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final Invocation invocation;
+    private final Environment.Terminal terminal;
+    private final Prompt prompt;
+    private final int parallel;
     private final KnownHosts known;
     private final List<SshTarget> group;
 
@@ -47,8 +50,15 @@ final class StrictFirstContact implements FirstContact {
     }
 
     /// @param group all machines that the invocation may log in to
-    StrictFirstContact(Invocation invocation, KnownHosts known, Collection<SshTarget> group) {
-        this.invocation = invocation;
+    StrictFirstContact(
+            Environment.Terminal terminal,
+            Prompt prompt,
+            int parallel,
+            KnownHosts known,
+            Collection<SshTarget> group) {
+        this.terminal = terminal;
+        this.prompt = prompt;
+        this.parallel = parallel;
         this.known = known;
         this.group = List.copyOf(group);
     }
@@ -56,7 +66,7 @@ final class StrictFirstContact implements FirstContact {
     @Override
     public boolean accept(SshTarget target, SshPublicKey key) {
         var met = new Met(target, key);
-        if (!invocation.environment().terminal().interactive()) {
+        if (!terminal.interactive()) {
             throw new BeltException.Refused(
                             SshProblem.HOST_KEY_UNKNOWN,
                             "there is no terminal on which to ask about an unknown host key: "
@@ -96,7 +106,7 @@ final class StrictFirstContact implements FirstContact {
                                                 "",
                                                 "first contact with " + all.size() + " machines:",
                                                 "\nAre these their host keys?"));
-        boolean yes = invocation.prompt().ask(question);
+        boolean yes = prompt.ask(question);
         all.forEach(each -> answers.put(each, yes));
     }
 
@@ -119,7 +129,7 @@ final class StrictFirstContact implements FirstContact {
                         .map(target -> new Fanout.Job<>(target.node(), () -> look(client, target)))
                         .toList();
         try {
-            new Fanout(invocation.limits().parallel()).run(looks); // silent ones are checked later
+            new Fanout(parallel).run(looks); // silent ones are checked later
             return met;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -8,8 +8,8 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
 import belt.model.image.ClusterImage;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -138,7 +138,8 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
                         .flatMap(node -> apis.findMachine(node.hostname()).stream())
                         .map(apis::of)
                         .toList();
-        new Polling(invocation)
+        new AccessWiring(invocation)
+                .polling()
                 .require(
                         "no manager has the name " + name,
                         CoreProblem.DEADLINE,

@@ -12,8 +12,8 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
@@ -164,7 +164,7 @@ public final class MonitorStack {
 
     private Map<String, String> forPrometheus() {
         Path folder = clusterContext.cluster().folder();
-        var keys = ClusterKeys.of(clusterContext);
+        var keys = new WorkspaceWiring(clusterContext).keys();
         boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
         Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
         var values = new LinkedHashMap<String, String>();

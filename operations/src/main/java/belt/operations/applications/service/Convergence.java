@@ -11,8 +11,8 @@ import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.model.TaskState;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.workspace.invocation.Invocation;
 import java.time.Duration;
@@ -84,7 +84,8 @@ public final class Convergence {
                         .map(name -> new Wait(name, unchanged ? now : Instant.MIN))
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean converged =
-                new Polling(invocation)
+                new AccessWiring(invocation)
+                        .polling()
                         .until(() -> {
                             ClusterClient client = apis.manager().client();
                             for (var each = waits.iterator(); each.hasNext(); ) {
@@ -111,7 +112,8 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void await(Dependency dependency, boolean changed) throws InterruptedException {
         var wait = new Wait(dependency.service(), Instant.MAX);
-        new Polling(invocation)
+        new AccessWiring(invocation)
+                .polling()
                 .require(
                         dependency.text(),
                         CoreProblem.DEADLINE,
@@ -139,7 +141,8 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void awaitRun(String job) throws InterruptedException {
         var wait = new Wait(job, Instant.MAX);
-        new Polling(invocation)
+        new AccessWiring(invocation)
+                .polling()
                 .require(
                         job + " has completed",
                         CoreProblem.DEADLINE,

@@ -6,12 +6,14 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.group.GroupLabels;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Managers;
 import belt.operations.access.mirror.MirroredFolder;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.ManagerRules;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Invocation;
@@ -53,7 +55,7 @@ public final class ClusterBackup {
     public BackupFile.Summary save(Path file) throws InterruptedException {
         BackupFile.requireNew(file);
         Secret passphrase = new BackupPassphrase(context).choose();
-        ClusterClient client = Apis.of(context).manager().client();
+        ClusterClient client = new AccessWiring(context).apis().manager().client();
         Instant now = context.environment().clock().instant();
         var summary =
                 new BackupFile.Summary(
@@ -65,7 +67,7 @@ public final class ClusterBackup {
                 file,
                 summary,
                 client.cluster().backup(),
-                MirroredFolder.of(context).pack(),
+                new AccessWiring(context).mirroredFolder().pack(),
                 passphrase);
         return summary;
     }
@@ -91,7 +93,7 @@ public final class ClusterBackup {
     /// @return whether such a manager may still be running
     /// @throws BeltException.Conflict if the machine is in a cluster
     public boolean checkRestore(Machine machine) throws InterruptedException {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         NodeInfo node = apis.of(machine).system().node();
         if (node.member()) {
             throw new BeltException.Conflict(
@@ -110,20 +112,21 @@ public final class ClusterBackup {
                         .map(manager -> manager.machine().name() + " is a manager and works");
         Optional<String> original = rival.isPresent() ? rival : findDoubt();
         original.ifPresent(fact ->
-                Risks.accept(
-                        context,
-                        fact
-                                + ": "
-                                + context.cluster().name()
-                                + " would then be two clusters, and a command might change either;"
-                                + " use a machine in a cluster of its own (belt cluster new)",
-                        Risk.DATA_LOSS));
+                new WorkspaceWiring(context)
+                        .risks()
+                        .accept(
+                                fact
+                                        + ": "
+                                        + context.cluster().name()
+                                        + " would then be two clusters, and a command might change either;"
+                                        + " use a machine in a cluster of its own (belt cluster new)",
+                                Risk.DATA_LOSS));
         return original.isPresent();
     }
 
     /// A machine that runs and is silent may be a slow manager, or a locked one.
     private Optional<String> findDoubt() throws InterruptedException {
-        MachineOperations.Look look = MachineOperations.look(context, false);
+        MachineListing.Look look = new WorkspaceWiring(context).listing().look(false);
         List<String> running =
                 look.machines().stream()
                         .filter(each ->
@@ -131,7 +134,7 @@ public final class ClusterBackup {
                                         && !look.vanished().contains(each.id()))
                         .map(Machine::name)
                         .toList();
-        List<String> silent = Managers.of(context).suspected(running);
+        List<String> silent = new MachinesWiring(context).managerSearch().all().suspected(running);
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of("cannot find out whether a manager works on " + Risks.named(silent));
@@ -153,7 +156,7 @@ public final class ClusterBackup {
     /// @return the node's id
     public String restore(BackupFile backup, Machine machine, boolean trial)
             throws InterruptedException {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         ClusterClient client = apis.of(machine);
         Secret passphrase = new BackupPassphrase(context).of(backup);
         byte[] state = backup.state(passphrase);

@@ -16,8 +16,8 @@ import belt.model.NodeState;
 import belt.model.TaskState;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +126,8 @@ public final class BackupRepository {
                                         .withCommand(List.of("false"))
                                         .json());
         try {
-            new Polling(invocation)
+            new AccessWiring(invocation)
+                    .polling()
                     .require(
                             "job " + name + " has ended",
                             CoreProblem.DEADLINE,

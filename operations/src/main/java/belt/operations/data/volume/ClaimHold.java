@@ -8,8 +8,8 @@ import belt.core.CoreProblem;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.model.VolumeIdentity;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -113,7 +113,8 @@ final class ClaimHold implements AutoCloseable {
                                         !copies.containsKey(each.name())))
                         .toList();
         var sent = new AtomicBoolean();
-        new Polling(invocation)
+        new AccessWiring(invocation)
+                .polling()
                 .require(
                         "the new claims are stored",
                         CoreProblem.DEADLINE,

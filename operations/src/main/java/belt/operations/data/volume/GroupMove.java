@@ -8,10 +8,11 @@ import belt.model.LocalVolume;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ final class GroupMove {
             MoveNode target,
             Supplier<Progress> display) {
         this.context = context;
-        this.apis = Apis.of(context);
+        this.apis = new AccessWiring(context).apis();
         this.group = group;
         this.source = source;
         this.target = target;
@@ -100,16 +101,18 @@ final class GroupMove {
                 && !context.prompt().accepts(Risk.DATA_LOSS)
                 && target.hasFiles(other.get().mountpoint())
                 && (original.isEmpty() || !isEarlierCopy(volume))) {
-            Risks.accept(
-                    context,
-                    target.name()
-                            + " has a volume "
-                            + name
-                            + " with other data, which "
-                            + (original.isEmpty()
-                                    ? "its tasks would use"
-                                    : "is replaced, and deleted after " + RetainedCopy.RETENTION),
-                    Risk.DATA_LOSS);
+            new WorkspaceWiring(context)
+                    .risks()
+                    .accept(
+                            target.name()
+                                    + " has a volume "
+                                    + name
+                                    + " with other data, which "
+                                    + (original.isEmpty()
+                                            ? "its tasks would use"
+                                            : "is replaced, and deleted after "
+                                                    + RetainedCopy.RETENTION),
+                            Risk.DATA_LOSS);
         }
         if (original.isPresent()) { // otherwise no task has created it yet
             String directory = original.get().mountpoint();

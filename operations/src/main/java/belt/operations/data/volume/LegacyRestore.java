@@ -9,8 +9,8 @@ import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.model.VolumeIdentity;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.service.Convergence;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -23,10 +23,11 @@ import java.util.Map;
 record LegacyRestore(
         ClusterContext context, BackupJob job, ClaimedVolume volume, NodeSummary target) {
     void run(String snapshot) throws InterruptedException {
-        Machine machine = NodeSelection.one(context, target.hostname());
+        Machine machine = new AccessWiring(context).selection().one(target.hostname());
         var handover = new VolumeHandover(context, List.of(volume), target);
         try (SshSession session =
-                new ClusterSsh(context)
+                new AccessWiring(context)
+                        .ssh()
                         .client(List.of(machine))
                         .connect(ClusterSsh.target(machine))) {
             var node = new MoveNode(context, target, machine, session);
@@ -64,7 +65,7 @@ record LegacyRestore(
                                 + volume.name()
                                 + " to "
                                 + target.hostname());
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         ClusterClient manager = apis.manager().client();
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =

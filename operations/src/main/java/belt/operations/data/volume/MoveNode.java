@@ -7,7 +7,7 @@ import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.core.shell.PackageScripts;
 import belt.model.LocalVolume;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
@@ -25,7 +25,7 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     }
 
     ClusterClient api() {
-        return Apis.of(context).of(machine);
+        return new AccessWiring(context).apis().of(machine);
     }
 
     /// The volume as the engine describes it.
@@ -78,7 +78,7 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     }
 
     void requireUnused(String volume) {
-        new VolumeUsers(context, Apis.of(context)).requireNone(machine, volume);
+        new VolumeUsers(context, new AccessWiring(context).apis()).requireNone(machine, volume);
     }
 
     NodeCopies copies(String volume, Map<String, String> labels) {

@@ -11,8 +11,8 @@ import belt.model.InactiveCopy;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
 
     /// Asks all nodes, and warns of those that may have copies and do not answer. The newest copy is first.
     public static List<RetainedCopy> list(ClusterContext context) throws InterruptedException {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         ClusterClient manager = apis.manager().client();
         List<ClaimSummary> claims = manager.volumes().claims();
         Map<String, NodeVolumes> reports = manager.volumes().reported();
@@ -42,7 +42,10 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
                                 node.hostname(),
                                 () ->
                                         apis
-                                                .of(NodeSelection.one(context, node.hostname()))
+                                                .of(
+                                                        new AccessWiring(context)
+                                                                .selection()
+                                                                .one(node.hostname()))
                                                 .disk()
                                                 .copies()
                                                 .stream()

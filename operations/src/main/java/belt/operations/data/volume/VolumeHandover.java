@@ -11,9 +11,8 @@ import belt.model.Role;
 import belt.model.TaskState;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
@@ -46,7 +45,7 @@ public final class VolumeHandover {
 
     public VolumeHandover(ClusterContext context, List<ClaimedVolume> group, NodeSummary target) {
         this.context = context;
-        this.apis = Apis.of(context);
+        this.apis = new AccessWiring(context).apis();
         this.users = new VolumeUsers(context, apis);
         this.group = List.copyOf(group);
         this.target = target;
@@ -120,7 +119,8 @@ public final class VolumeHandover {
             }
             copies = work.run();
             for (String volume : copies.keySet()) {
-                users.requireNone(NodeSelection.one(context, target.hostname()), volume);
+                users.requireNone(
+                        new AccessWiring(context).selection().one(target.hostname()), volume);
             }
             context.interrupts().check();
             claims.renew();
@@ -172,7 +172,7 @@ public final class VolumeHandover {
     /// Convergence also waits for the tasks to stay up, which is not downtime.
     private void watchStart(CompletableFuture<Long> startedAtNanos) {
         try {
-            if (new Polling(context.silent()).until(this::servicesRun)) {
+            if (new AccessWiring(context.silent()).polling().until(this::servicesRun)) {
                 startedAtNanos.complete(System.nanoTime());
             }
         } catch (BeltException e) {
@@ -247,8 +247,9 @@ public final class VolumeHandover {
     }
 
     private void awaitActivation(String volume, VolumeIdentity copy) throws InterruptedException {
-        ClusterClient node = apis.of(NodeSelection.one(context, target.hostname()));
-        new Polling(context)
+        ClusterClient node = apis.of(new AccessWiring(context).selection().one(target.hostname()));
+        new AccessWiring(context)
+                .polling()
                 .require(
                         target.hostname() + " has activated its copy of volume " + volume,
                         CoreProblem.DEADLINE,
@@ -289,7 +290,7 @@ public final class VolumeHandover {
             return;
         }
         try {
-            apis.of(NodeSelection.one(context, before.hostname()))
+            apis.of(new AccessWiring(context).selection().one(before.hostname()))
                     .disk()
                     .retire(volume.name(), before.identity());
             context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));

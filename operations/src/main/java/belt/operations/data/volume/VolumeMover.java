@@ -3,9 +3,9 @@ package belt.operations.data.volume;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
@@ -29,7 +29,7 @@ public final class VolumeMover {
     /// @param display opens a progress display for each pass
     public VolumeMover(ClusterContext context, Supplier<Progress> display) {
         this.context = context;
-        this.apis = Apis.of(context);
+        this.apis = new AccessWiring(context).apis();
         this.display = display;
     }
 
@@ -65,9 +65,9 @@ public final class VolumeMover {
         if (source.id().equals(target.id())) {
             return;
         }
-        Machine from = NodeSelection.one(context, source.hostname());
-        Machine to = NodeSelection.one(context, target.hostname());
-        SshClient ssh = new ClusterSsh(context).client(List.of(from, to));
+        Machine from = new AccessWiring(context).selection().one(source.hostname());
+        Machine to = new AccessWiring(context).selection().one(target.hostname());
+        SshClient ssh = new AccessWiring(context).ssh().client(List.of(from, to));
         try (SshSession reading = ssh.connect(ClusterSsh.target(from));
                 SshSession writing = ssh.connect(ClusterSsh.target(to))) {
             new GroupMove(

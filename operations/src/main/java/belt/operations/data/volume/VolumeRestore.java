@@ -7,8 +7,8 @@ import belt.core.BeltException;
 import belt.model.VolumeIdentity;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class VolumeRestore {
     public VolumeRestore(ClusterContext context, BackupJob job, NodeSummary target)
             throws InterruptedException {
         this.context = context;
-        this.apis = Apis.of(context);
+        this.apis = new AccessWiring(context).apis();
         this.job = job;
         this.target = target;
         ClusterClient manager = apis.manager().client();
@@ -283,7 +283,8 @@ public final class VolumeRestore {
 
     private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
         try {
-            ClusterClient node = apis.of(NodeSelection.one(context, target.hostname()));
+            ClusterClient node =
+                    apis.of(new AccessWiring(context).selection().one(target.hostname()));
             copies.forEach((name, identity) -> node.disk().discard(name, identity));
         } catch (BeltException e) {
             context.out()

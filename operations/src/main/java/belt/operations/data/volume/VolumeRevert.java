@@ -5,8 +5,8 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.CopyMetadata;
 import belt.model.VolumeIdentity;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,8 +68,8 @@ public record VolumeRevert(
     }
 
     public void run(ClusterContext context) throws InterruptedException {
-        Apis apis = Apis.of(context);
-        ClusterClient target = apis.of(NodeSelection.one(context, node.hostname()));
+        Apis apis = new AccessWiring(context).apis();
+        ClusterClient target = apis.of(new AccessWiring(context).selection().one(node.hostname()));
         var handover = new VolumeHandover(context, volumes, node);
         if (!handover.supportsIdentities()) {
             throw new BeltException.Refused(

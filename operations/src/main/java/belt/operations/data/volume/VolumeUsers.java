@@ -10,9 +10,8 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.model.TaskState;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeSelection;
-import belt.operations.access.api.Polling;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -40,7 +39,8 @@ record VolumeUsers(ClusterContext context, Apis apis) {
         while (true) {
             boolean lastRound = grace.passed();
             try {
-                new Polling(context)
+                new AccessWiring(context)
+                        .polling()
                         .require(
                                 "the tasks of volume " + volume.name() + " have stopped",
                                 CoreProblem.DEADLINE,
@@ -69,7 +69,7 @@ record VolumeUsers(ClusterContext context, Apis apis) {
         if (!tasks.isEmpty()) {
             return false;
         }
-        Machine machine = NodeSelection.one(context, node.hostname());
+        Machine machine = new AccessWiring(context).selection().one(node.hostname());
         List<ContainerSummary> containers = running(machine, volume.name());
         for (ContainerSummary container : containers) {
             String service = container.serviceId();

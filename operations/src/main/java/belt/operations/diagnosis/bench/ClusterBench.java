@@ -9,11 +9,13 @@ import belt.core.RandomId;
 import belt.core.ShellWords;
 import belt.core.shell.ShellScript;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
@@ -193,7 +195,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                                         sites.clusterAddress(machine)
                                                         .orElse(machine.addresses().getFirst())
                                                 + "/"
-                                                + Apis.port(clusterContext))
+                                                + Nodes.apiPort(clusterContext.environment()))
                                 .toList());
         String script = "bash -c " + ShellWords.quote(CONNECT) + " connect " + addresses;
         List<Double> times =
@@ -207,7 +209,8 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     private String onMachine(Machine machine, RemoteCommand command) throws InterruptedException {
         try (SshSession session =
-                new ClusterSsh(clusterContext)
+                new AccessWiring(clusterContext)
+                        .ssh()
                         .client(List.of(machine))
                         .connect(ClusterSsh.target(machine))) {
             return session.run(command).stdout();

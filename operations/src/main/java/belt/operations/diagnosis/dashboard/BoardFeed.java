@@ -5,6 +5,7 @@ import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
@@ -82,12 +83,8 @@ public final class BoardFeed implements AutoCloseable {
         var feed =
                 new BoardFeed(
                         context,
-                        Apis.watching(silent, context.cluster()),
-                        Apis.of(invocation, context.cluster())
-                                .manager()
-                                .client()
-                                .system()
-                                .overview());
+                        new AccessWiring(silent, context.cluster()).watchingApis(),
+                        new AccessWiring(context).apis().manager().client().system().overview());
         feed.begin("overview", feed::readOverviews);
         feed.begin("events", feed::followEvents);
         feed.begin("paths", feed::examinePaths);

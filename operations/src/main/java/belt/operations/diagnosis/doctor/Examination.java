@@ -99,7 +99,7 @@ public final class Examination {
         if (leaderless.isEmpty() && !managers.isEmpty()) {
             unexamined.addAll(goneManagers(managers, machines, unexamined));
         }
-        boolean firewall = clusterContext.provider().can(Capability.FIREWALL);
+        boolean firewall = clusterContext.providers().defaultType().can(Capability.FIREWALL);
         var managerCauses =
                 new ManagerCauses(
                         // asked again: an election takes less time than the probes

@@ -9,10 +9,12 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.net.probe.DropScript;
 import belt.net.probe.Purpose;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.diagnosis.doctor.DropRule.Packet;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.ssh.RemoteCommand;
@@ -56,7 +58,7 @@ record SilentNodes(ClusterContext clusterContext) {
                         .toList();
         var found = new HashMap<String, List<Finding>>();
         if (!asked.isEmpty()) {
-            SshClient ssh = new ClusterSsh(clusterContext).clientForKnown(asked);
+            SshClient ssh = new AccessWiring(clusterContext).ssh().clientForKnown(asked);
             List<Fanout.Job<List<Finding>>> jobs =
                     asked.stream()
                             .map(each ->
@@ -124,7 +126,7 @@ record SilentNodes(ClusterContext clusterContext) {
             throws InterruptedException {
         String node = machine.name();
         String address = Apis.address(machine);
-        int port = Apis.port(clusterContext);
+        int port = Nodes.apiPort(clusterContext.environment());
         if (Knock.at(address, port, Purpose.API, KNOCK) == Knock.ACCEPTED) {
             return List.of(); // it hangs, or has just started
         }

@@ -321,4 +321,22 @@ public final class Creation implements StageLog {
         ledger.append(lines);
         lines.forEach(line -> record.apply(line, userData));
     }
+
+    /// Creations that were begun and neither ended nor undone, the oldest first.
+    public static List<Creation> unfinished(ClusterLedger ledger, InstantSource clock) {
+        var open = new ArrayList<Creation>();
+        ledger.journal()
+                .unfinished()
+                .forEach((operation, lines) -> {
+                    Map<String, String> first = lines.getFirst().details();
+                    boolean ours =
+                            lines.getFirst().event().equals(Journal.BEGIN)
+                                    && first.containsKey("provider")
+                                    && first.containsKey("size");
+                    if (ours) {
+                        open.add(Creation.of(operation, lines, ledger, clock));
+                    }
+                });
+        return open;
+    }
 }

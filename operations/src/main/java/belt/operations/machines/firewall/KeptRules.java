@@ -52,7 +52,7 @@ public final class KeptRules {
 
     /// The rules that the provider has; none if the cluster has no firewall of belt's there.
     public List<FirewallRule> present(String provider) throws InterruptedException {
-        try (MachineProvider open = clusterContext.open(provider)) {
+        try (MachineProvider open = clusterContext.providers().open(provider)) {
             return of(open.firewall(List.of()), Kind.KEEP, Kind.REMOVE);
         }
     }
@@ -63,7 +63,7 @@ public final class KeptRules {
         List<Entry> before = record.entries(provider);
         List<FirewallRule> had = recorded(provider, purpose);
         if (!(wanted.isEmpty() && had.isEmpty()) && providers().contains(provider)) {
-            try (MachineProvider open = clusterContext.open(provider)) {
+            try (MachineProvider open = clusterContext.providers().open(provider)) {
                 return compare(open, before, purpose, wanted).change();
             } catch (BeltException.Unreachable | BeltException.MissingCredentials e) {
                 clusterContext.out().detail(provider + ": " + e.getMessage());
@@ -82,7 +82,7 @@ public final class KeptRules {
     /// @return what it did
     public RuleChange set(String provider, Purpose purpose, List<FirewallRule> wanted)
             throws InterruptedException {
-        try (MachineProvider open = clusterContext.open(provider)) {
+        try (MachineProvider open = clusterContext.providers().open(provider)) {
             return set(open, purpose, wanted);
         }
     }

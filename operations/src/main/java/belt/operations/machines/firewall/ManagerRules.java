@@ -99,7 +99,7 @@ public final class ManagerRules {
                     .can(Capability.MANAGER_RULES)) {
                 continue;
             }
-            try (MachineProvider provider = clusterContext.open(name)) {
+            try (MachineProvider provider = clusterContext.providers().open(name)) {
                 Set<String> now = provider.managers();
                 provider.managers(
                         clusterContext.cluster().inventory().machines().stream()

@@ -1,15 +1,15 @@
 package belt.operations.machines.machine;
-import belt.operations.workspace.cluster.OutcomeSummary;
 
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.Item;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineHostKeys;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Invocation;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public record AfterCreation(
         boolean pointless = !made.complete() && policy.what() == OnFailure.ROLLBACK;
         if (!pointless) {
             List<Machine> machines = OutcomeSummary.values(made.outcomes());
-            new ClusterSsh(invocation, clusterContext.cluster()).pin(machines);
+            new MachineHostKeys(clusterContext.cluster()).pin(machines);
             finish(made, machines, finish)
                     .forEach(end -> {
                         ends.removeIf(each -> each.node().equals(end.node()));

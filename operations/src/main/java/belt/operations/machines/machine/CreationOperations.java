@@ -1,12 +1,10 @@
 package belt.operations.machines.machine;
-import belt.operations.workspace.cluster.OutcomeSummary;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.RandomId;
 import belt.core.Secret;
 import belt.operations.Progress;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.CreationContext;
@@ -21,14 +19,15 @@ import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.SiteRules;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.ClusterState;
-import belt.operations.workspace.state.Journal;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
 import belt.provider.Machine;
@@ -107,20 +106,7 @@ public final class CreationOperations {
 
     /// Creations that were begun and neither ended nor undone, the oldest first.
     public List<Creation> open() {
-        var open = new ArrayList<Creation>();
-        ledger.journal()
-                .unfinished()
-                .forEach((operation, lines) -> {
-                    Map<String, String> first = lines.getFirst().details();
-                    boolean ours =
-                            lines.getFirst().event().equals(Journal.BEGIN)
-                                    && first.containsKey("provider")
-                                    && first.containsKey("size");
-                    if (ours) {
-                        open.add(Creation.of(operation, lines, ledger, clock));
-                    }
-                });
-        return open;
+        return Creation.unfinished(ledger, clock);
     }
 
     /// The plan of an order, once names of machines that were just removed are free again.
@@ -307,7 +293,7 @@ public final class CreationOperations {
         if (!type.can(Capability.HOST_KEYS) || creation.hasKeylessCalls()) {
             return told;
         }
-        Secret secret = ClusterKeys.of(clusterContext).sshPrivateKey();
+        Secret secret = new WorkspaceWiring(clusterContext).keys().sshPrivateKey();
         return new HostKeyBoot(told, secret, type.mostUserDataBytes());
     }
 
@@ -321,7 +307,7 @@ public final class CreationOperations {
             throws InterruptedException {
         try (MachineProvider provider = open(creation)) {
             Collection<Machine> gone = new Rollback(context(provider), creation, spared).run();
-            new ClusterSsh(clusterContext).forget(gone);
+            new MachineHostKeys(clusterContext.cluster()).forget(gone);
             new SiteRules(clusterContext).follow();
             return gone;
         }
@@ -355,7 +341,7 @@ public final class CreationOperations {
     private MachineProvider open(Creation creation) {
         String name =
                 creation.beginning().getOrDefault("provider", clusterContext.config().driver());
-        return clusterContext.open(name, options(creation), progress);
+        return clusterContext.providers().open(name, options(creation), progress);
     }
 
     /// Refuses creations whose machines join by themselves: their user data still has placeholders.
@@ -396,7 +382,7 @@ public final class CreationOperations {
         return new CreationContext(
                 provider,
                 ledger,
-                clusterContext.around(progress),
+                clusterContext.providers().around(progress),
                 progress,
                 clusterContext.interrupts(),
                 clusterContext.limits().parallel(),

@@ -1,24 +1,21 @@
 package belt.operations.machines.machine;
-import belt.operations.workspace.cluster.OutcomeSummary;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.OperatorRemoval;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.SiteRules;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.cluster.CreatorLabel;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.state.ClusterState;
-import belt.operations.workspace.state.Inventory;
-import belt.operations.workspace.state.Journal;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -37,13 +34,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Makes, starts, stops and removes machines, and keeps inventory, journal and pinned keys in step. The caller holds the
@@ -95,11 +89,13 @@ public final class MachineOperations {
                                         new BareFinish().details()),
                                 true);
         if (Providers.require(provider, clusterContext.environment()).can(Capability.TAGS)) {
-            clusterContext.keepReach(provider, spec.options()); // others keep records of their own
+            clusterContext
+                    .providers()
+                    .keepReach(provider, spec.options()); // others keep records of their own
         }
         List<Creation> earlier = creations.finishFor(machineOrder);
         try (MachineProvider open =
-                clusterContext.open(provider, machineOrder.options(), progress)) {
+                clusterContext.providers().open(provider, machineOrder.options(), progress)) {
             CreationOperations.Made made =
                     creations.make(machineOrder, open, creations.plan(machineOrder, open), earlier);
             made.endIfAllAre(Stage.ADDRESSED);
@@ -119,7 +115,8 @@ public final class MachineOperations {
                 names.stream()
                         .filter(name -> !Files.exists(cluster.serverCertificate(name)))
                         .collect(Collectors.toSet());
-        try (MachineProvider open = clusterContext.open(provider, spec.options(), progress)) {
+        try (MachineProvider open =
+                clusterContext.providers().open(provider, spec.options(), progress)) {
             open.amend(request(provider, spec), untouched);
             cluster.inventory()
                     .put(
@@ -133,29 +130,31 @@ public final class MachineOperations {
     ///
     /// @throws belt.core.BeltException.InvalidInput for a size, region, image or option that does not exist
     public CreatePlan plan(String provider, MachineRequest spec) throws InterruptedException {
-        try (MachineProvider open = clusterContext.open(provider, spec.options(), progress)) {
+        try (MachineProvider open =
+                clusterContext.providers().open(provider, spec.options(), progress)) {
             return open.plan(request(provider, spec));
         }
     }
 
     /// What a provider is asked for.
     public CreateRequest request(String provider, MachineRequest spec) {
-        String key = ClusterKeys.of(clusterContext).sshPublicKey();
+        String key = new WorkspaceWiring(clusterContext).keys().sshPublicKey();
         return CreateRequest.of(
                 spec.names(),
                 MachineSpec.of(spec.size(), key)
                         .withRegion(spec.region())
                         .withImage(spec.image())
-                        .withLabels(CreatorLabel.sign(spec.labels(), provider, clusterContext)));
+                        .withLabels(
+                                clusterContext.providers().withCreator(spec.labels(), provider)));
     }
 
     private void remember(List<Outcome<Machine>> outcomes) throws InterruptedException {
         List<Machine> made = OutcomeSummary.values(outcomes);
-        var ssh = new ClusterSsh(clusterContext);
+        var hostKeys = new MachineHostKeys(clusterContext.cluster());
         List<Machine> before = clusterContext.cluster().inventory().machines();
-        ssh.follow(before, made);
+        hostKeys.follow(before, made);
         clusterContext.cluster().inventory().put(made);
-        ssh.pin(withNewKeys(before, made));
+        hostKeys.pin(withNewKeys(before, made));
         new SiteRules(clusterContext).follow();
     }
 
@@ -235,8 +234,8 @@ public final class MachineOperations {
                 operatorRemoval.run(
                         machines,
                         new CreationOperations(clusterContext, progress).open(),
-                        name -> clusterContext.open(name, progress));
-        new ClusterSsh(clusterContext).forget(OutcomeSummary.values(outcomes));
+                        name -> clusterContext.providers().open(name, progress));
+        new MachineHostKeys(clusterContext.cluster()).forget(OutcomeSummary.values(outcomes));
         outcomes.forEach(outcome -> explainImported(outcome, machines));
         new SiteRules(clusterContext).follow();
         return outcomes;
@@ -268,8 +267,8 @@ public final class MachineOperations {
     /// @return the providers that could not be reached
     public List<String> forgetCluster() throws InterruptedException {
         var silent = new ArrayList<String>();
-        for (String name : clusterContext.providersUsed()) {
-            try (MachineProvider provider = clusterContext.open(name, progress)) {
+        for (String name : clusterContext.providers().used()) {
+            try (MachineProvider provider = clusterContext.providers().open(name, progress)) {
                 forget(provider);
                 new KeptRules(clusterContext).forget(name);
             } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
@@ -290,7 +289,11 @@ public final class MachineOperations {
     public void forgetIfEmpty() throws InterruptedException {
         boolean empty =
                 new CreationOperations(clusterContext, progress).open().isEmpty()
-                        && look(clusterContext, false).machines().isEmpty();
+                        && new WorkspaceWiring(clusterContext)
+                                .listing()
+                                .look(false)
+                                .machines()
+                                .isEmpty();
         if (empty) {
             forgetCluster();
         }
@@ -307,6 +310,7 @@ public final class MachineOperations {
                     throw e;
                 }
                 clusterContext
+                        .providers()
                         .around(progress)
                         .waiting()
                         .pause(FORGET_PAUSE, "the machines to be gone");
@@ -331,7 +335,8 @@ public final class MachineOperations {
         }
         var outcomes = new ArrayList<Outcome<Machine>>();
         for (var group : groups.entrySet()) {
-            try (MachineProvider provider = clusterContext.open(group.getKey(), progress)) {
+            try (MachineProvider provider =
+                    clusterContext.providers().open(group.getKey(), progress)) {
                 outcomes.addAll(
                         new StateWaiter(clusterContext, progress)
                                 .await(
@@ -350,96 +355,6 @@ public final class MachineOperations {
         machines.forEach(machine ->
                 groups.computeIfAbsent(machine.provider(), _ -> new ArrayList<>()).add(machine));
         return groups;
-    }
-
-    /// The state of a cluster's machines at their providers.
-    ///
-    /// @param machines the inventory, updated from the listings
-    /// @param vanished ids of machines on record that their providers, which did answer, do not know any more
-    /// @param broken lines of the inventory that cannot be read
-    public record Look(List<Machine> machines, Set<String> vanished, List<Journal.Broken> broken) {}
-
-    /// The inventory, with what the providers say now. A provider that cannot be reached (another user's machines, no
-    /// network) leaves the record as it is.
-    ///
-    /// @param save whether to write down what changed; only with the lock. An invocation that only plans writes nothing
-    public static List<Machine> refreshed(ClusterContext clusterContext, boolean save) {
-        return look(clusterContext, save).machines();
-    }
-
-    /// The inventory, updated from those providers that answer without a network: for sessions that only show, which
-    /// must not wait for a cloud.
-    public static Look shown(ClusterContext clusterContext) {
-        return look(clusterContext, false, MachineOperations::isInstant);
-    }
-
-    /// Whether a provider's listing costs nothing.
-    public static boolean isInstant(String provider) {
-        return Providers.builtIn(provider)
-                .filter(type -> type.capabilities().contains(Capability.INSTANT_LIST))
-                .isPresent();
-    }
-
-    /// As {@link #refreshed}, with what has vanished.
-    public static Look look(ClusterContext clusterContext, boolean save) {
-        return look(clusterContext, save, _ -> true);
-    }
-
-    private static Look look(ClusterContext clusterContext, boolean save, Predicate<String> asked) {
-        var byName = new LinkedHashMap<String, Machine>();
-        Inventory inventory = clusterContext.cluster().inventory();
-        boolean write = save && clusterContext.access().writes();
-        Inventory.Reading reading =
-                save ? new Inventory.Reading(inventory.machines(), List.of()) : inventory.read();
-        List<Machine> recorded = reading.machines();
-        recorded.forEach(machine -> byName.put(machine.name(), machine));
-        var providers = new TreeSet<String>();
-        recorded.forEach(machine -> providers.add(machine.provider()));
-        providers.add(clusterContext.config().driver());
-        providers.removeIf(asked.negate());
-        var vanished = new LinkedHashSet<String>();
-        boolean changed = false;
-        for (String name : providers) {
-            try (MachineProvider provider = clusterContext.open(name)) {
-                List<Machine> seen =
-                        provider.list(Selection.cluster()).stream()
-                                .filter(machine -> belongs(clusterContext, machine))
-                                .toList();
-                Set<String> ids = seen.stream().map(Machine::id).collect(Collectors.toSet());
-                recorded.stream()
-                        .filter(machine -> machine.provider().equals(name))
-                        .filter(machine -> !ids.contains(machine.id()))
-                        .filter(machine -> !machine.labels().containsKey(MachineLabels.IMPORTED))
-                        .forEach(machine -> vanished.add(machine.id()));
-                for (Machine machine : seen) {
-                    Machine known = byName.get(machine.name());
-                    boolean surplus = // a second one of that name: not the one on record
-                            known != null
-                                    && !known.id().equals(machine.id())
-                                    && ids.contains(known.id());
-                    if (!surplus) {
-                        changed |= !machine.equals(byName.put(machine.name(), machine));
-                    }
-                }
-            } catch (BeltException e) {
-                clusterContext
-                        .out()
-                        .detail("provider " + name + " could not be asked: " + e.getMessage());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                break;
-            }
-        }
-        if (changed && write) {
-            new ClusterSsh(clusterContext).follow(recorded, byName.values());
-            clusterContext.cluster().inventory().save(byName.values());
-        }
-        return new Look(List.copyOf(byName.values()), vanished, reading.broken());
-    }
-
-    /// Another clone on this host may have a cluster of the same name: its machines are not ours.
-    private static boolean belongs(ClusterContext clusterContext, Machine seen) {
-        return seen.cluster().equals(clusterContext.cluster().name());
     }
 
     /// A state as it stands in tables.

@@ -4,8 +4,10 @@ import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterConfig;
@@ -188,6 +190,7 @@ public final class OperatorAddress {
             return towards(endpoint);
         }
         clusterContext
+                .providers()
                 .open(type.name(), options)
                 .close(); // without credentials no third party is asked
         return seenByService(clusterContext.environment().env().get(SERVICE));
@@ -195,11 +198,11 @@ public final class OperatorAddress {
 
     private ProviderContext context(Map<String, String> options) {
         var own = new LinkedHashMap<>(options);
-        own.remove(ClusterContext.ACCOUNT);
+        own.remove(ClusterProviders.ACCOUNT);
         return ProviderContext.of(
                         clusterContext.cluster().name(),
                         clusterContext.cluster().folder(),
-                        clusterContext.around())
+                        clusterContext.providers().around())
                 .withOptions(own)
                 .withCredentials(Credentials.none());
     }
@@ -210,7 +213,7 @@ public final class OperatorAddress {
         if (asked.isEmpty()) {
             return Optional.empty();
         }
-        SshClient client = new ClusterSsh(clusterContext).clientForKnown(asked);
+        SshClient client = new AccessWiring(clusterContext).ssh().clientForKnown(asked);
         List<Fanout.Job<String>> jobs =
                 asked.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> seenBy(client, each)))

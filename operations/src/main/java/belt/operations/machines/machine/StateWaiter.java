@@ -1,5 +1,4 @@
 package belt.operations.machines.machine;
-import belt.operations.workspace.cluster.OutcomeSummary;
 
 import belt.core.BeltException;
 import belt.core.Durations;
@@ -7,6 +6,7 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineState;
@@ -58,6 +58,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
             String names =
                     String.join(", ", open.values().stream().map(Machine::name).sorted().toList());
             clusterContext
+                    .providers()
                     .around(progress)
                     .waiting()
                     .pause(pause, names + " to be " + MachineOperations.word(wanted));

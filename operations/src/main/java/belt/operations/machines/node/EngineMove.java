@@ -1,6 +1,7 @@
 package belt.operations.machines.node;
 
 import belt.core.shell.ShellScript;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -52,7 +53,7 @@ public final class EngineMove {
     private static boolean move(
             Invocation invocation, ClusterContext clusterContext, Machine machine)
             throws InterruptedException {
-        var client = new ClusterSsh(invocation, clusterContext.cluster()).client(List.of(machine));
+        var client = new AccessWiring(clusterContext).ssh().client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (!session.run(RemoteCommand.of(CHECK_SCRIPT).root()).ok()) {
                 return false;

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -41,7 +42,7 @@ record ManagerNews(ClusterContext clusterContext) {
                 Nodes.all(clusterContext.cluster()).stream()
                         .filter(each -> each.state() == MachineState.ACTIVE)
                         .toList();
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         List<ManagerPlace> managers = managers(apis, sites, running);
         List<String> moved =
                 managers.stream()

@@ -1,19 +1,19 @@
 package belt.operations.machines.node;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.Managers;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
+import belt.operations.machines.creation.ClusterLedger;
+import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.creation.Stage;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,19 +24,40 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Asks a cluster's machines who its managers are. Where no manager can tell, it collects who is certainly none.
-record ManagerSearch(Invocation invocation, ClusterState cluster) {
+public final class ManagerSearch {
     private static final int SOME = 16;
+
+    private final ClusterState cluster;
+    private final Apis apis;
+    private final InstantSource clock;
+    private final Reporter out;
+
+    public ManagerSearch(ClusterState cluster, Apis apis, InstantSource clock, Reporter out) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.clock = clock;
+        this.out = out;
+    }
+
+    /// Queries nodes until one can tell.
+    public Managers all() throws InterruptedException {
+        return run(true);
+    }
+
+    /// Queries only the active node and a few others: enough for a hint, not for a guard.
+    public Managers some() throws InterruptedException {
+        return run(false);
+    }
 
     /// Asks the active node and a few others. If none of them answers the rest is not asked, so a dead cluster causes no long wait.
     ///
     /// @param thorough whether the rest is asked if some answer and none of them knows
-    Managers run(boolean thorough) throws InterruptedException {
+    private Managers run(boolean thorough) throws InterruptedException {
         List<Machine> nodes = nodes();
         if (nodes.isEmpty()) {
             return Managers.NONE;
         }
         int asked = Math.min(SOME, nodes.size());
-        Apis apis = Apis.of(invocation, cluster);
         var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
         Optional<List<NodeSummary>> known = findNodes(answering);
         if (known.isEmpty() && thorough && !answering.isEmpty()) {
@@ -74,7 +95,7 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
             try {
                 return Optional.of(manager.client().nodes().list());
             } catch (BeltException e) {
-                invocation.out().detail(manager.machine().name() + ": " + e.getMessage());
+                out.detail(manager.machine().name() + ": " + e.getMessage());
                 if (manager.standing().leaderless()) {
                     break;
                 }
@@ -121,7 +142,7 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
     private Set<String> neverSetUp(List<Machine> nodes) {
         if (!Files.exists(cluster.serverCertificate(nodes.getFirst().name()).resolveSibling("."))) {
             Set<String> made =
-                    cluster.journal(invocation.environment().clock()).entries().stream()
+                    cluster.journal(clock).entries().stream()
                             .filter(entry -> entry.event().equals(Stage.ALLOCATED.word()))
                             .map(entry -> entry.details().getOrDefault("id", ""))
                             .collect(Collectors.toSet());
@@ -130,11 +151,10 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
                     .map(Machine::name)
                     .collect(Collectors.toSet());
         }
-        return new CreationOperations(ClusterContext.of(invocation, cluster), Progress.NONE)
-                .open().stream()
-                        .flatMap(creation -> creation.items().stream())
-                        .map(Item::name)
-                        .filter(name -> !Files.exists(cluster.serverCertificate(name)))
-                        .collect(Collectors.toSet());
+        return Creation.unfinished(ClusterLedger.of(cluster, clock), clock).stream()
+                .flatMap(creation -> creation.items().stream())
+                .map(Item::name)
+                .filter(name -> !Files.exists(cluster.serverCertificate(name)))
+                .collect(Collectors.toSet());
     }
 }

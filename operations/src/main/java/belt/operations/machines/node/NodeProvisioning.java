@@ -5,9 +5,11 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.core.spot.SpotLabels;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterSites;
@@ -134,7 +136,7 @@ public final class NodeProvisioning {
     ///
     /// @return one outcome a machine
     public List<Outcome<Plan>> pending(Collection<Machine> machines) throws InterruptedException {
-        var keys = ClusterKeys.of(clusterContext);
+        var keys = new WorkspaceWiring(clusterContext).keys();
         OperatorCa ca = keys.operatorCa();
         var requests = new ArrayList<NodeProvisioner.NodeRequest>();
         int nodes = clusterContext.cluster().inventory().machines().size();
@@ -152,7 +154,7 @@ public final class NodeProvisioning {
         }
         return provisioner()
                 .plans(
-                        new ClusterSsh(clusterContext).reader(machines),
+                        new AccessWiring(clusterContext).ssh().reader(machines),
                         requests,
                         clusterContext.limits().parallel());
     }
@@ -167,7 +169,7 @@ public final class NodeProvisioning {
     /// @return one outcome a machine
     public List<Outcome<NodeProvisioner.Provisioned>> provision(Collection<Machine> machines)
             throws InterruptedException {
-        var keys = ClusterKeys.of(clusterContext);
+        var keys = new WorkspaceWiring(clusterContext).keys();
         OperatorCa ca = keys.operatorCa();
         keys.ensureClientCertificate(System.getProperty("user.name", "operator"));
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();
@@ -199,7 +201,7 @@ public final class NodeProvisioning {
         List<Outcome<NodeProvisioner.Provisioned>> outcomes =
                 provisioner()
                         .provision(
-                                new ClusterSsh(clusterContext).client(machines),
+                                new AccessWiring(clusterContext).ssh().client(machines),
                                 specs,
                                 limits,
                                 listener(byName));

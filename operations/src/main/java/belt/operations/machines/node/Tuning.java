@@ -3,6 +3,7 @@ package belt.operations.machines.node;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
@@ -122,6 +123,6 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
     }
 
     private ClusterSsh ssh() {
-        return new ClusterSsh(clusterContext);
+        return new AccessWiring(clusterContext).ssh();
     }
 }

@@ -3,6 +3,7 @@ package belt.operations.machines.node;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
@@ -30,7 +31,7 @@ public record WireGuardSetup(ClusterContext clusterContext) {
                         .filter(each ->
                                 each.state() == MachineState.ACTIVE && !each.addresses().isEmpty())
                         .toList();
-        SshClient ssh = new ClusterSsh(clusterContext).client(nodes);
+        SshClient ssh = new AccessWiring(clusterContext).ssh().client(nodes);
         List<Fanout.Job<List<String>>> jobs =
                 nodes.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> install(ssh, each)))

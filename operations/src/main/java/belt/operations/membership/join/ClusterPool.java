@@ -98,7 +98,7 @@ public record ClusterPool(ClusterContext clusterContext) {
                         List.of(machine.name()),
                         MachineSpec.of(machine.size(), "").withRegion(machine.region()));
         List<Site> sites = List.of();
-        try (MachineProvider provider = clusterContext.open(machine.provider())) {
+        try (MachineProvider provider = clusterContext.providers().open(machine.provider())) {
             sites =
                     provider.sites(request).stream()
                             .filter(site -> site.name().equals(network.site()))

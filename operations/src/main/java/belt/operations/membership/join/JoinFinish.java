@@ -7,14 +7,15 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.provider.Machine;
 import belt.provider.Site;
@@ -50,7 +51,7 @@ public final class JoinFinish implements Finish {
         this.clusterContext = clusterContext;
         this.progress = progress;
         this.role = role;
-        this.apis = Apis.of(clusterContext);
+        this.apis = new AccessWiring(clusterContext).apis();
     }
 
     /// The one that a creation's first line names.
@@ -94,7 +95,9 @@ public final class JoinFinish implements Finish {
 
     private synchronized TicketBook tickets() {
         if (tickets == null) {
-            tickets = TicketBook.of(ClusterKeys.of(clusterContext), () -> manager(), role);
+            tickets =
+                    TicketBook.of(
+                            new WorkspaceWiring(clusterContext).keys(), () -> manager(), role);
         }
         return tickets;
     }
@@ -144,6 +147,7 @@ public final class JoinFinish implements Finish {
                 return outcomes;
             }
             clusterContext
+                    .providers()
                     .around(progress)
                     .waiting()
                     .pause(POLL_INTERVAL, left.size() + " machines to join");

@@ -6,7 +6,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.UserDataParts;
@@ -58,13 +58,14 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                     .missing(type)
                     .withRemedy("make the machines without --join, then belt join");
         }
-        ClusterClient manager = Apis.of(clusterContext).manager().client();
+        ClusterClient manager = new AccessWiring(clusterContext).apis().manager().client();
         List<NodeBundle> bundles = bundles();
         List<NodeSummary> nodes = manager.nodes().list();
         SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
         var labels = new ArrayList<>(NodeProvisioning.nodeLabels(spec.labels()));
         List<Site> sites;
-        try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
+        try (MachineProvider provider =
+                clusterContext.providers().open(type.name(), options, progress)) {
             sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
             provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
         }
@@ -76,7 +77,10 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
         List<JoinScript.Manager> inOneSite =
                 manager.system().node().managers().stream().map(JoinScript.Manager::near).toList();
-        if (Apis.of(clusterContext).findOwnNode().isEmpty()) { // else belt up has done it
+        if (new AccessWiring(clusterContext)
+                .apis()
+                .findOwnNode()
+                .isEmpty()) { // else belt up has done it
             shelve(nodes, bundles);
         }
         boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
@@ -137,7 +141,9 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
 
     /// Gives the managers the bundles now, so that later machines need not wait for that.
     public void prepare() throws InterruptedException {
-        shelve(Apis.of(clusterContext).manager().client().nodes().list(), bundles());
+        shelve(
+                new AccessWiring(clusterContext).apis().manager().client().nodes().list(),
+                bundles());
     }
 
     /// Those that joining machines may get.
@@ -157,7 +163,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                         .filter(NodeSummary::manager)
                         .flatMap(node -> Optional.ofNullable(byName.get(node.hostname())).stream())
                         .toList();
-        SshClient ssh = new ClusterSsh(clusterContext).client(managers);
+        SshClient ssh = new AccessWiring(clusterContext).ssh().client(managers);
         Stream<Fanout.Job<Boolean>> jobs =
                 managers.stream()
                         .map(machine ->

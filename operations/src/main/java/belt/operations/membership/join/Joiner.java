@@ -12,12 +12,12 @@ import belt.core.Secret;
 import belt.model.Role;
 import belt.net.Cidr;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
-import belt.operations.access.api.Polling;
 import belt.operations.access.api.SwarmProblem;
-import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.firewall.ManagerRules;
+import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.node.WireGuardSetup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;
@@ -45,7 +45,7 @@ public final class Joiner {
             PoolRequest wanted,
             Function<String, String> remedy)
             throws InterruptedException {
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         ClusterClient client = apis.of(machine);
         NodeInfo node = client.system().node();
         var pools = new ClusterPool(clusterContext);
@@ -98,7 +98,7 @@ public final class Joiner {
             boolean asManager,
             Consumer<Outcome<String>> arrived)
             throws InterruptedException {
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         List<NodeSummary> nodes = apis.of(manager).nodes().list();
         SiteSurvey sites =
                 new SiteSurvey(clusterContext).withMembers(nodes).withMachines(machines, asManager);
@@ -244,7 +244,8 @@ public final class Joiner {
             boolean asManager)
             throws InterruptedException {
         try {
-            new Polling(clusterContext)
+            new AccessWiring(clusterContext)
+                    .polling()
                     .require(
                             machine.name() + (asManager ? " votes as a manager" : " is ready"),
                             CoreProblem.DEADLINE,

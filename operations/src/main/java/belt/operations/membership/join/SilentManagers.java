@@ -2,6 +2,7 @@ package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -40,7 +41,7 @@ record SilentManagers(String site, List<ManagerPlace> managers) {
             throws InterruptedException {
         List<ManagerPlace> tried =
                 ManagerPlace.reachedFrom(site, managers).stream().limit(TRIED).toList();
-        var ssh = new ClusterSsh(clusterContext);
+        var ssh = new AccessWiring(clusterContext).ssh();
         try (SshSession session =
                 ssh.clientForKnown(List.of(machine)).connect(ClusterSsh.target(machine))) {
             // an sshd that forwards nothing refuses the port of its own API, too

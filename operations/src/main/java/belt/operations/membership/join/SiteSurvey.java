@@ -136,7 +136,7 @@ public final class SiteSurvey {
                 CreateRequest.of(
                         List.of(machine.name()),
                         MachineSpec.of(machine.size(), "").withRegion(machine.region()));
-        try (MachineProvider provider = clusterContext.open(machine.provider())) {
+        try (MachineProvider provider = clusterContext.providers().open(machine.provider())) {
             return provider.sites(request).stream()
                     .filter(site -> site.name().equals(siteOf(machine)))
                     .flatMap(site -> site.ranges().stream())

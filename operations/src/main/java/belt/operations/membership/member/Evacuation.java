@@ -10,8 +10,8 @@ import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSpec;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.relocation.ServiceVolumes;
@@ -239,7 +239,8 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// @param before from {@link #runningWithClaims}
     public void awaitReturn(Map<String, Long> before) throws InterruptedException {
         if (!before.isEmpty()) {
-            new Polling(clusterContext)
+            new AccessWiring(clusterContext)
+                    .polling()
                     .require(
                             "the tasks with claimed volumes run again",
                             ServiceProblem.NO_ROOM,

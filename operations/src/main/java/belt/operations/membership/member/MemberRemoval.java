@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
@@ -30,7 +31,7 @@ public record MemberRemoval(
         if (nodes.stream().noneMatch(NodeSummary::manager)) {
             return;
         }
-        var changes = new NodeChanges(clusterContext, Apis.of(clusterContext));
+        var changes = new NodeChanges(clusterContext, new AccessWiring(clusterContext).apis());
         for (NodeSummary node : nodes) {
             if (node.manager()) {
                 clusterContext.interrupts().check();
@@ -49,7 +50,7 @@ public record MemberRemoval(
             return;
         }
         try {
-            Apis apis = Apis.of(clusterContext);
+            Apis apis = new AccessWiring(clusterContext).apis();
             ClusterClient manager = apis.manager().client();
             var jobs = new ArrayList<Fanout.Job<String>>();
             for (NodeSummary node : left) {

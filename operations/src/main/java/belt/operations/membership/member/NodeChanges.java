@@ -7,9 +7,9 @@ import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.NodeSpec;
 import belt.model.Role;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.access.api.Polling;
 import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
@@ -105,6 +105,8 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.
     private void settle(String what, Deadline.Condition condition) throws InterruptedException {
-        new Polling(clusterContext).require(what, OperateProblem.NOT_READY, condition);
+        new AccessWiring(clusterContext)
+                .polling()
+                .require(what, OperateProblem.NOT_READY, condition);
     }
 }

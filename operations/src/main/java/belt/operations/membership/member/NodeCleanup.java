@@ -4,11 +4,11 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.access.ssh.KeyDelivery;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -48,7 +48,7 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
         if (servers.isEmpty()) {
             return;
         }
-        SshClient ssh = new ClusterSsh(clusterContext).client(servers);
+        SshClient ssh = new AccessWiring(clusterContext).ssh().client(servers);
         List<Fanout.Job<Machine>> jobs =
                 servers.stream()
                         .map(machine -> new Fanout.Job<>(machine.name(), () -> clean(machine, ssh)))
@@ -106,13 +106,13 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
             plan.notes().forEach(note -> clusterContext.out().say(machine.name() + ": " + note));
             new StepRunner(BundleCarrier.upload())
                     .run(session, plan, _ -> {}, clusterContext.interrupts());
-            new KeyDelivery(clusterContext).clear(session);
+            new AccessWiring(clusterContext).keyDelivery().clear(session);
         }
         return machine;
     }
 
     private boolean isOthers(HostFacts facts) {
-        String ours = ClusterKeys.of(clusterContext).operatorCa().rootPem();
+        String ours = new WorkspaceWiring(clusterContext).keys().operatorCa().rootPem();
         return facts.content(NodePaths.TLS_CA)
                 .filter(pem -> !pem.strip().equals(ours.strip()))
                 .isPresent();
@@ -121,7 +121,7 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
     /// Its tasks end with its membership. A beltd that does not answer is stopped like the others.
     private void leave(Machine machine) {
         try {
-            Apis apis = Apis.of(clusterContext);
+            Apis apis = new AccessWiring(clusterContext).apis();
             apis.of(machine).membership().leave(true);
         } catch (BeltException e) {
             clusterContext.out().detail(machine.name() + " did not leave: " + e.getMessage());

@@ -1,14 +1,11 @@
 package belt.operations.membership.member;
-import belt.operations.membership.rolling.Batch;
-import belt.operations.membership.rolling.MachineSteps;
-import belt.operations.membership.rolling.RollingOperation;
-import belt.operations.membership.rolling.StageProgress;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.model.NodeState;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.SwarmProblem;
@@ -17,13 +14,17 @@ import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.Joiner;
+import belt.operations.membership.rolling.Batch;
+import belt.operations.membership.rolling.MachineSteps;
+import belt.operations.membership.rolling.RollingOperation;
+import belt.operations.membership.rolling.StageProgress;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -75,11 +76,14 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         boolean begun = next.name().equals(old.labels().get(NodeLabels.REPLACED_BY));
         boolean serves =
                 !begun
-                        && Apis.of(clusterContext).manager().client().nodes().list().stream()
-                                .filter(node -> node.hostname().equals(next.name()) && node.ready())
-                                .map(node -> node.labels())
-                                .anyMatch(labels ->
-                                        !old.hostname().equals(labels.get(NodeLabels.REPLACES)));
+                        && new AccessWiring(clusterContext)
+                                .apis().manager().client().nodes().list().stream()
+                                        .filter(node ->
+                                                node.hostname().equals(next.name()) && node.ready())
+                                        .map(node -> node.labels())
+                                        .anyMatch(labels ->
+                                                !old.hostname()
+                                                        .equals(labels.get(NodeLabels.REPLACES)));
         if (serves) {
             throw new BeltException.Conflict(
                             SwarmProblem.OTHER_CLUSTER,
@@ -95,7 +99,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     public static void requireDaemon(ClusterContext clusterContext, Machine next)
             throws InterruptedException {
         if (!Nodes.isNode(clusterContext.cluster(), next)
-                && Apis.of(clusterContext).answering(List.of(next)).isEmpty()) {
+                && new AccessWiring(clusterContext).apis().answering(List.of(next)).isEmpty()) {
             throw new BeltException.InvalidInput(
                             OperateProblem.NOT_READY,
                             next.name() + " is a bare machine, without beltd")
@@ -107,7 +111,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     public static Relocation relocation(
             ClusterContext clusterContext, NodeSummary old, Machine next, boolean movesVolumes)
             throws InterruptedException {
-        return Forecast.of(Apis.of(clusterContext).manager().client())
+        return Forecast.of(new AccessWiring(clusterContext).apis().manager().client())
                 .join(next.name(), old.manager(), old.labels(), next.memoryBytes())
                 .movingVolumes(movesVolumes)
                 .remove(List.of(old))
@@ -154,7 +158,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @param agreed what the operator was told about tasks and their data
     public void run(NodeSummary old, Machine next, List<VolumeMove> moves, Relocation agreed)
             throws InterruptedException {
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         var nodes = new NodeChanges(clusterContext, apis);
         Map<String, String> place =
                 NodeLabels.without(
@@ -204,7 +208,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     ///
     /// @param old its name
     public void finish(String old, Machine next) throws InterruptedException {
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         finish(apis, new NodeChanges(clusterContext, apis), old, next);
     }
 

@@ -2,6 +2,7 @@ package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
@@ -42,7 +43,7 @@ public record Outage(ClusterContext clusterContext, Managers managers, Set<Strin
             return Relocation.NONE;
         }
         try {
-            Apis apis = Apis.of(clusterContext.silent());
+            Apis apis = new AccessWiring(clusterContext.silent()).apis();
             return change.apply(Forecast.of(apis.manager().client())).result();
         } catch (BeltException e) {
             return Relocation.unknown(machines, String.valueOf(e.getMessage()));

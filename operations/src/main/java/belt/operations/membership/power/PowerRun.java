@@ -1,13 +1,13 @@
 package belt.operations.membership.power;
+
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.access.api.Managers;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.rolling.RecoveryWaiter;
 import belt.operations.membership.rolling.RollingOperation;
-
-import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.access.api.Managers;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Machine;

@@ -64,7 +64,7 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
         var changes = new ArrayList<Change>();
         var same = new ArrayList<Machine>();
         for (var group : byProvider.entrySet()) {
-            try (MachineProvider provider = clusterContext.open(group.getKey())) {
+            try (MachineProvider provider = clusterContext.providers().open(group.getKey())) {
                 boolean live = provider.type().can(Capability.RESIZE_RUNNING);
                 MachineSize wanted = provider.size(size);
                 var prices = prices(provider, wanted, group.getValue());

@@ -1,14 +1,14 @@
 package belt.operations.membership.power;
+
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.rolling.RecoveryWaiter;
 import belt.operations.membership.rolling.RollingOperation;
-
-import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.workspace.cluster.OutcomeSummary;
-import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.List;

@@ -17,7 +17,7 @@ public final class Batch {
     private boolean abandoned;
     private RollingOperation.Step onAbort = RollingOperation.Step.NOTHING;
 
-    Batch(List<Machine> machines) {
+    public Batch(List<Machine> machines) {
         machines.forEach(each -> this.machines.put(each.name(), each));
     }
 
@@ -26,7 +26,7 @@ public final class Batch {
         return machines.values().stream().filter(chosen).toList();
     }
 
-    boolean isSound(Machine machine) {
+    public boolean isSound(Machine machine) {
         return !failed.containsKey(machine.name());
     }
 

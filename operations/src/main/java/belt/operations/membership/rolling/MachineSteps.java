@@ -68,7 +68,7 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
     }
 
     /// @param state of the machines to change, which they keep
-    Step resize(String size, MachineState state, Predicate<Machine> chosen) {
+    public Step resize(String size, MachineState state, Predicate<Machine> chosen) {
         return acting(
                 "changing its size",
                 (batch, machine) ->
@@ -89,7 +89,7 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
     ///
     /// @param members names of the cluster's nodes
     /// @param others which of the other machines are waited for, if they are nodes
-    Step recover(
+    public Step recover(
             Set<String> members, BiPredicate<Batch, Machine> chosen, Predicate<Machine> others) {
         return batch -> {
             var waiter = new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT);
@@ -126,7 +126,7 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
     }
 
     /// Shows the end of those that have not failed.
-    Step done(String what, Predicate<Machine> chosen) {
+    public Step done(String what, Predicate<Machine> chosen) {
         return batch ->
                 batch.machines(chosen.and(batch::isSound))
                         .forEach(each -> progress.done(each.name(), what));

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -33,7 +34,7 @@ record Reboots(ClusterContext clusterContext, Progress progress) {
             outcomes.addAll(new MachineOperations(clusterContext, progress).restart(powered));
         }
         if (!others.isEmpty()) {
-            SshClient ssh = new ClusterSsh(clusterContext).client(others);
+            SshClient ssh = new AccessWiring(clusterContext).ssh().client(others);
             List<Fanout.Job<Machine>> jobs =
                     others.stream()
                             .map(each -> new Fanout.Job<>(each.name(), () -> overSsh(ssh, each)))

@@ -9,6 +9,7 @@ import belt.core.RandomId;
 import belt.model.NodeSpec;
 import belt.model.Reachability;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.node.NodeProvisioning;
@@ -72,7 +73,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
                 .forEach(waiting::add);
-        Apis apis = Apis.of(clusterContext);
+        Apis apis = new AccessWiring(clusterContext).apis();
         Deadline deadline = Deadline.in(clusterContext.limits().timeout());
         while (!waiting.isEmpty() && !deadline.passed()) {
             clusterContext.interrupts().check();
@@ -123,7 +124,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
         }
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         try {
-            Apis apis = Apis.of(clusterContext);
+            Apis apis = new AccessWiring(clusterContext).apis();
             ClusterClient client = apis.manager().client();
             for (NodeSummary node : MachineNodes.of(client.nodes().list()).values()) {
                 if (names.contains(node.hostname())) {
@@ -142,10 +143,10 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
     }
 
     /// Names of machines that are nodes of the cluster; none if it does not answer.
-    Set<String> members() throws InterruptedException {
+    public Set<String> members() throws InterruptedException {
         var names = new HashSet<String>();
         try {
-            Apis apis = Apis.of(clusterContext);
+            Apis apis = new AccessWiring(clusterContext).apis();
             apis.manager().client().nodes().list().forEach(node -> names.add(node.hostname()));
         } catch (BeltException e) {
             clusterContext.out().detail("the cluster does not answer: " + e.getMessage());

@@ -2,7 +2,7 @@ package belt.operations.membership.rolling;
 
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.Managers;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.List;
@@ -21,7 +21,10 @@ public record RollingNodeUpdate(ClusterContext clusterContext, Progress progress
         var steps = new MachineSteps(clusterContext, progress);
         return new RollingOperation(clusterContext, progress)
                 .run(
-                        Managers.of(clusterContext).inTurn(machines, Machine::name),
+                        new MachinesWiring(clusterContext)
+                                .managerSearch()
+                                .all()
+                                .inTurn(machines, Machine::name),
                         each -> each,
                         _ -> List.of(steps.updateDaemon(each -> members.contains(each.name()))));
     }

@@ -2,6 +2,7 @@ package belt.operations.membership.tracking;
 
 import belt.core.BeltException;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.tracking.ClusterOperation.State;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -56,7 +57,7 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
     /// In place of {@link #run} if there is no work: an earlier run may have done all of it, and ended before it could say so.
     public void nothingLeft() throws InterruptedException {
         try {
-            Apis apis = Apis.of(clusterContext.silent());
+            Apis apis = new AccessWiring(clusterContext.silent()).apis();
             new OperationRecords(apis).finish(command, now());
         } catch (BeltException e) {
             say("no record in the cluster was ended: " + e.getMessage());
@@ -87,7 +88,7 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
         @Override
         public void run() {
             try {
-                Apis apis = Apis.of(clusterContext.silent());
+                Apis apis = new AccessWiring(clusterContext.silent()).apis();
                 var records = new OperationRecords(apis);
                 Optional<ClusterOperation> record = begin(records);
                 if (record.isEmpty()) {

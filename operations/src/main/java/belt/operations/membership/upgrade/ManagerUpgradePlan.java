@@ -3,7 +3,7 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Role;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -254,7 +254,8 @@ public record ManagerUpgradePlan(
 
     /// What becomes of tasks: a demoted manager loses those that must run on a manager, a stopped one all.
     public Relocation relocation(ClusterContext clusterContext) throws InterruptedException {
-        Forecast forecast = Forecast.of(Apis.of(clusterContext.silent()).manager().client());
+        Forecast forecast =
+                Forecast.of(new AccessWiring(clusterContext.silent()).apis().manager().client());
         for (Step step : steps) {
             NodeSummary node = step.node();
             if (step.change() != null && step.change().down()) {

@@ -5,12 +5,12 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.Role;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.rolling.Batch;
-import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.rolling.RollingOperation.Step;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
@@ -30,11 +30,16 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private NodeChanges nodes() {
-        return new NodeChanges(clusterContext, Apis.of(clusterContext));
+        return new NodeChanges(clusterContext, new AccessWiring(clusterContext).apis());
     }
 
     private NodeSummary current(NodeSummary node) throws InterruptedException {
-        return Apis.of(clusterContext).manager().client().nodes().require(node.id());
+        return new AccessWiring(clusterContext)
+                .apis()
+                .manager()
+                .client()
+                .nodes()
+                .require(node.id());
     }
 
     /// The state of the managers may have changed since the plan was made.
@@ -60,7 +65,8 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
         return batch -> {
             moving.forEach(node -> progress.state(node.hostname(), "moving its tasks"));
             try {
-                var evacuation = new Evacuation(clusterContext, Apis.of(clusterContext));
+                var evacuation =
+                        new Evacuation(clusterContext, new AccessWiring(clusterContext).apis());
                 evacuation.requireAsPlanned(moving, agreed);
                 evacuation.begin(moving);
                 batch.onAbort(_ -> sayDrained(moving));
@@ -82,7 +88,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
                     ready.add(node);
                 }
             }
-            Evacuation.end(Apis.of(clusterContext), ready);
+            Evacuation.end(new AccessWiring(clusterContext).apis(), ready);
             sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
         };
     }
@@ -94,7 +100,8 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
                         .map(clusterContext.cluster().inventory()::latest)
                         .toList();
         return batch.findProblem(node.hostname()).isEmpty()
-                || (current(node).ready() && !Apis.of(clusterContext).answering(machine).isEmpty());
+                || (current(node).ready()
+                        && !new AccessWiring(clusterContext).apis().answering(machine).isEmpty());
     }
 
     private void sayDrained(List<NodeSummary> nodes) {

@@ -4,11 +4,11 @@ import belt.client.NodeSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.rolling.RollingOperation;
@@ -49,7 +49,7 @@ public record NodeUpgrade(
         var members = new MemberSteps(clusterContext, progress);
         var machines = new MachineSteps(clusterContext, new StageProgress(progress));
         RollingOperation.Step packages = each -> runCommands(work.commands(), each);
-        var evacuation = new Evacuation(clusterContext, Apis.of(clusterContext));
+        var evacuation = new Evacuation(clusterContext, new AccessWiring(clusterContext).apis());
         var waiting = new HashMap<String, Long>();
         return List.of(
                 _ -> waiting.putAll(evacuation.runningWithClaims(moving)),
@@ -74,7 +74,8 @@ public record NodeUpgrade(
 
     private void runCommands(Map<Machine, List<NodeBatch.Command>> commands, Batch together)
             throws InterruptedException {
-        SshClient client = new ClusterSsh(clusterContext).client(List.copyOf(commands.keySet()));
+        SshClient client =
+                new AccessWiring(clusterContext).ssh().client(List.copyOf(commands.keySet()));
         var jobs = new ArrayList<Fanout.Job<Machine>>();
         commands.forEach((machine, own) ->
                 jobs.add(

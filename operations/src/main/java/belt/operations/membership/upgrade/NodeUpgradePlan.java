@@ -4,7 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.access.api.Apis;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Forecast;
@@ -208,7 +208,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             ClusterContext clusterContext, List<Machine> machines, Scope scope)
             throws InterruptedException {
 
-        SshClient ssh = new ClusterSsh(clusterContext).reader(machines);
+        SshClient ssh = new AccessWiring(clusterContext).ssh().reader(machines);
         List<Fanout.Job<Newer>> jobs =
                 machines.stream()
                         .map(machine ->
@@ -266,7 +266,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                         .map(batch ->
                                 batch.stream().filter(Step::interrupts).map(Step::node).toList())
                         .toList();
-        return Forecast.of(Apis.of(clusterContext.silent()).manager().client())
+        return Forecast.of(new AccessWiring(clusterContext.silent()).apis().manager().client())
                 .inTurn(groups, Evacuation::availabilityAfter)
                 .result();
     }

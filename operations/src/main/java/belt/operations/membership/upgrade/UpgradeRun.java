@@ -3,9 +3,9 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.util.List;
 
@@ -21,7 +21,8 @@ public record UpgradeRun(ClusterContext clusterContext, Progress progress, Strin
                 return;
             }
             nodes =
-                    Apis.of(clusterContext)
+                    new AccessWiring(clusterContext)
+                            .apis()
                             .manager()
                             .client()
                             .nodes()

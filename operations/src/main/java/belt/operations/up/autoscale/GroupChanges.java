@@ -10,31 +10,32 @@ import belt.core.Outcome;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.MachineOrder;
 import belt.operations.machines.machine.OperatorAddress;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.Finishes;
 import belt.operations.membership.join.JoinFinish;
 import belt.operations.membership.join.JoinRole;
 import belt.operations.membership.join.JoinUserData;
-import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.HelloSource;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.provider.Account;
 import belt.provider.Capability;
@@ -78,7 +79,7 @@ final class GroupChanges {
         this.vanished = vanished;
         this.context = context;
         this.progress = progress;
-        this.apis = Apis.of(context);
+        this.apis = new AccessWiring(context).apis();
     }
 
     /// Whether machines were made and then removed, as they did not join.
@@ -169,14 +170,17 @@ final class GroupChanges {
         ClusterFile.Machines machines = group.machines();
         ProviderType type = Providers.require(machines.provider(), context.environment());
         if (type.can(Capability.TAGS)) {
-            context.keepReach(type.name(), machines.options());
+            context.providers().keepReach(type.name(), machines.options());
         }
-        try (MachineProvider provider = context.open(type.name(), machines.options(), progress)) {
+        try (MachineProvider provider =
+                context.providers().open(type.name(), machines.options(), progress)) {
             CreateRequest request = request(context, group, withinQuota(wanted, provider));
             request =
                     request.withSpec(
                             request.spec()
-                                    .withUserData(context.userData(type, machines.options())));
+                                    .withUserData(
+                                            context.providers()
+                                                    .userData(type, machines.options())));
             request =
                     request.withSpec(
                             new JoinUserData(context, progress)
@@ -263,7 +267,7 @@ final class GroupChanges {
 
     private void finish(CreationOperations.Made made, JoinFinish join) throws InterruptedException {
         List<Machine> machines = OutcomeSummary.values(made.outcomes());
-        new ClusterSsh(context).pin(machines);
+        new MachineHostKeys(context.cluster()).pin(machines);
         List<Outcome<Machine>> joined = join.run(machines, made.log());
         OutcomeSummary.require(made.outcomes(), "were not made");
         OutcomeSummary.require(joined, "did not join");

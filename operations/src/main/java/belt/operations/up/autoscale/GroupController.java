@@ -3,8 +3,7 @@ package belt.operations.up.autoscale;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
-import belt.operations.access.mirror.FolderRefresh;
+import belt.operations.access.AccessWiring;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -52,7 +51,7 @@ public final class GroupController {
             while (Files.isDirectory(context.cluster().folder())) {
                 context.interrupts().check();
                 long begun = System.nanoTime();
-                FolderRefresh.run(context, context.cluster());
+                new AccessWiring(context).folderRefresh().run();
                 if (!tryRound(lock)) {
                     Duration pause =
                             Duration.ofNanos(
@@ -125,7 +124,7 @@ public final class GroupController {
         GroupPlan plan =
                 GroupPlan.of(
                         survey.look(
-                                Apis.of(context).manager().client(),
+                                new AccessWiring(context).apis().manager().client(),
                                 rules,
                                 board.status(),
                                 thorough));

@@ -10,11 +10,12 @@ import belt.model.NodeState;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.applications.relocation.Room;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -54,8 +55,7 @@ final class GroupSurvey {
     private Set<String> keptDead = Set.of();
     private Instant spareSought = Instant.EPOCH;
 
-    private MachineOperations.Look machines =
-            new MachineOperations.Look(List.of(), Set.of(), List.of());
+    private MachineListing.Look machines = new MachineListing.Look(List.of(), Set.of(), List.of());
     private Instant listed = Instant.EPOCH;
     private Set<String> listedFor = Set.of();
     private final Set<String> futile = new HashSet<>();
@@ -244,7 +244,7 @@ final class GroupSurvey {
                                                         ? 6
                                                         : 120))
                         >= 0) {
-            machines = MachineOperations.look(context, thorough);
+            machines = new WorkspaceWiring(context).listing().look(thorough);
             listed = now;
             listedFor = states;
         }

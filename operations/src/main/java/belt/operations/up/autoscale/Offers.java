@@ -40,7 +40,8 @@ final class Offers {
         if ((last == null || now.isAfter(last.asked().plus(LIFE)))
                 && !board.blocks(group, GroupStep.Kind.ADD)) {
             ClusterFile.Machines machines = group.machines();
-            try (MachineProvider provider = context.open(machines.provider(), machines.options())) {
+            try (MachineProvider provider =
+                    context.providers().open(machines.provider(), machines.options())) {
                 // a name that exists would cost nothing
                 CreateRequest one =
                         GroupChanges.request(

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.group.GroupLabels;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.up.clusterfile.Group;
@@ -47,7 +48,7 @@ final class StatusBoard {
             write(Map.of());
         }
         Map<String, String> labels =
-                Apis.of(context).manager().client().cluster().inspect().labels();
+                new AccessWiring(context).apis().manager().client().cluster().inspect().labels();
         status = GroupStatus.in(labels);
         String text = labels.getOrDefault(GroupLabels.RULES, "");
         if (!text.equals(rulesText)) {
@@ -224,7 +225,7 @@ final class StatusBoard {
     }
 
     private synchronized void write(Map<String, String> labels) throws InterruptedException {
-        Apis apis = Apis.of(context);
+        Apis apis = new AccessWiring(context).apis();
         apis.manager()
                 .client()
                 .cluster()

@@ -2,8 +2,6 @@ package belt.operations.workspace.cluster;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
-import belt.operations.Progress;
-import belt.operations.workspace.credential.CredentialFinder;
 import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Halt;
@@ -15,61 +13,47 @@ import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
-import belt.provider.Credentials;
-import belt.provider.MachineProvider;
-import belt.provider.ProviderContext;
-import belt.provider.ProviderOption;
-import belt.provider.ProviderOptions;
-import belt.provider.ProviderType;
 import belt.provider.Selection;
-import belt.provider.Surroundings;
-import belt.provider.Waiting;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /// A command's session with one cluster: its folder, its configuration and its providers.
 public final class ClusterContext implements Invocation {
-    /// The option that names the account, which is belt's own and not the provider's.
-    public static final String ACCOUNT = "account";
-
-    /// The options by which later calls reach a provider and its machines. All others only matter when machines are made.
-    private static final Set<String> REACH =
-            Set.of(
-                    ACCOUNT,
-                    "endpoint",
-                    "api-url",
-                    "ca-bundle",
-                    "insecure-transport",
-                    "profile",
-                    "instance-credentials",
-                    "ssh-user",
-                    "ssh-port",
-                    "ssh-keypath",
-                    "ssh-key-path",
-                    "use-private-address",
-                    "private-address-only");
 
     private final Invocation invocation;
     private final ClusterState cluster;
-    private final ClusterConfig config;
+    private final Supplier<ClusterConfig> config;
 
     public ClusterContext(Invocation invocation, ClusterState cluster, ClusterConfig config) {
+        this(invocation, cluster, () -> config);
+    }
+
+    private ClusterContext(
+            Invocation invocation, ClusterState cluster, Supplier<ClusterConfig> config) {
         this.invocation = invocation;
         this.cluster = cluster;
         this.config = config;
     }
 
     public static ClusterContext of(Invocation invocation, ClusterState cluster) {
+        return new ClusterContext(invocation, cluster, readConfig(cluster));
+    }
+
+    /// Like {@link #of}, but reads the configuration only when it is used. Most commands that only call the API never use it.
+    public static ClusterContext lazy(Invocation invocation, ClusterState cluster) {
+        return invocation instanceof ClusterContext same
+                        && same.cluster.folder().equals(cluster.folder())
+                        && same.cluster.access() == cluster.access()
+                ? same
+                : new ClusterContext(invocation, cluster, () -> readConfig(cluster));
+    }
+
+    private static ClusterConfig readConfig(ClusterState cluster) {
         ClusterConfig config = cluster.config();
         String driver = Providers.recorded(config.driver());
-        return new ClusterContext(
-                invocation,
-                cluster,
-                driver.equals(config.driver()) ? config : config.with(driver, config.options()));
+        return driver.equals(config.driver()) ? config : config.with(driver, config.options());
     }
 
     /// The cluster in use. Where there is none at all, the cluster `default` is made, with what a `.belt.yaml` of belt 2016
@@ -86,7 +70,7 @@ public final class ClusterContext implements Invocation {
             return of(invocation, workspace.require(Workspace.DEFAULT_CLUSTER));
         }
         ClusterConfig config =
-                LegacyDefaults.find(invocation)
+                LegacyDefaults.find(invocation.environment(), invocation.out())
                         .orElse(new ClusterConfig(Workspace.DEFAULT_DRIVER, Map.of()));
         invocation
                 .out()
@@ -137,130 +121,12 @@ public final class ClusterContext implements Invocation {
         return true;
     }
 
-    /// The kind of provider that new machines come from.
-    public ProviderType provider() {
-        return Providers.require(config.driver(), invocation.environment());
-    }
-
-    /// A provider for this cluster, with the cluster's account, and its options if it is the one of the configuration.
-    ///
-    /// @throws BeltException.MissingCredentials if it needs credentials and there are none
-    public MachineProvider open(String name) {
-        return open(name, options(name));
-    }
-
-    /// The same; what it waits for is shown.
-    public MachineProvider open(String name, Progress progress) {
-        return open(name, options(name), progress);
-    }
-
-    /// The options to reach a provider with: those that `belt machine create` was last given for it, and those of the
-    /// configuration if it is for this provider.
-    public Map<String, String> options(String name) {
-        var options = new LinkedHashMap<>(cluster.optionsOf(name));
-        if (name.equals(config.driver())) {
-            options.putAll(config.options());
-        }
-        return options;
-    }
-
-    /// Keeps those of a provider's options that later calls need to reach it. The caller holds the lock.
-    public void keepReach(String name, Map<String, String> given) {
-        var reach = new LinkedHashMap<>(cluster.optionsOf(name));
-        given.forEach((key, value) -> {
-            if (REACH.contains(key)) {
-                reach.put(key, value);
-            }
-        });
-        if (!reach.isEmpty()) {
-            cluster.saveOptionsOf(name, reach);
-        }
-    }
-
-    /// A provider for this cluster with these options.
-    public MachineProvider open(String name, Map<String, String> options) {
-        return open(name, options, around());
-    }
-
-    /// The same; what it waits for is shown.
-    public MachineProvider open(String name, Map<String, String> options, Progress progress) {
-        return open(name, options, around(progress));
-    }
-
-    private MachineProvider open(String name, Map<String, String> options, Surroundings around) {
-        ProviderType type = Providers.require(name, invocation.environment());
-        var own = new LinkedHashMap<>(options);
-        Optional<String> account =
-                Optional.ofNullable(own.remove(ACCOUNT)).filter(text -> !text.isEmpty());
-        MachineProvider provider =
-                type.open(
-                        new ProviderContext(
-                                cluster.name(),
-                                cluster.folder(),
-                                own,
-                                credentials(type, account),
-                                around,
-                                invocation.limits().parallel(),
-                                invocation.limits().timeout()));
-        return invocation.access().writes() ? provider : new ReadOnlyProvider(provider);
-    }
-
-    /// The user data that a provider's own option names; empty if there is none.
-    ///
-    /// @throws BeltException.InvalidInput if its file cannot be read
-    public String userData(ProviderType type, Map<String, String> options) {
-        var own = new LinkedHashMap<>(options);
-        own.remove(ACCOUNT);
-        var context =
-                ProviderContext.of(cluster.name(), cluster.folder(), around()).withOptions(own);
-        return ProviderOptions.read(type, context).userData().orElse("");
-    }
-
-    /// What providers have from the outside world.
-    public Surroundings around() {
-        return around(Waiting.real());
-    }
-
-    /// The same; what is waited for is shown, and Ctrl-C ends the waiting.
-    public Surroundings around(Progress progress) {
-        return around(new ShownWaiting(progress, interrupts()));
-    }
-
-    private Surroundings around(Waiting waiting) {
-        return new Surroundings(
-                invocation.environment().clock(),
-                waiting,
-                invocation.environment().env(),
-                invocation.environment().xdg("XDG_STATE_HOME", ".local/state").resolve("accounts"));
-    }
-
-    /// Fetching secrets from a command may take a while; Ctrl-C then counts as none.
-    private Credentials credentials(ProviderType type, Optional<String> account) {
-        try {
-            return new CredentialFinder(invocation.environment()).find(type, account);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Credentials.none();
-        }
-    }
-
-    /// The providers where this cluster may have resources: those in its configuration, inventory and journal, and
-    /// those that need no account.
-    public Set<String> providersUsed() {
-        var names = new TreeSet<String>();
-        names.add(config.driver());
-        cluster.inventory().machines().forEach(machine -> names.add(machine.provider()));
-        cluster.journal(invocation.environment().clock()).entries().stream()
-                .flatMap(entry -> Optional.ofNullable(entry.details().get("provider")).stream())
-                .forEach(names::add);
-        Providers.all().stream()
-                .filter(type -> type.options().stream().noneMatch(ProviderOption::secret))
-                .forEach(type -> names.add(type.name()));
-        return names;
-    }
-
     public ClusterConfig config() {
-        return config;
+        return config.get();
+    }
+
+    public ClusterProviders providers() {
+        return new ClusterProviders(cluster, config, environment(), limits(), interrupts());
     }
 
     @Override
@@ -286,7 +152,7 @@ public final class ClusterContext implements Invocation {
     @Override
     public StopRequest interrupts() {
         StopRequest operator = invocation.interrupts();
-        Halt own = Halt.of(invocation);
+        Halt own = Halt.of(connections());
         return () -> operator.requested() || own.requested();
     }
 

@@ -3,7 +3,6 @@ package belt.operations.workspace.cluster;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
 import belt.pki.Operator;
@@ -47,15 +46,10 @@ public final class ClusterKeys {
         this.lent = lent;
     }
 
-    /// Those in the folder; for a personal folder, those that the cluster lends.
-    public static ClusterKeys of(Invocation invocation, ClusterState cluster) {
+    /// The keys in the folder; for a personal folder, those that the cluster lends.
+    public static ClusterKeys of(ClusterState cluster, InstantSource clock, LentKeys lent) {
         QuickCurve.register();
-        return new ClusterKeys(
-                cluster, invocation.environment().clock(), LentKeys.of(invocation, cluster));
-    }
-
-    public static ClusterKeys of(ClusterContext context) {
-        return of(context, context.cluster());
+        return new ClusterKeys(cluster, clock, lent);
     }
 
     /// A personal SSH key must not become a new machine's only one: nobody else could log in.

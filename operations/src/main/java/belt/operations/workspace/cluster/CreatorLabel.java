@@ -1,12 +1,9 @@
 package belt.operations.workspace.cluster;
 
 import belt.operations.workspace.invocation.Environment;
-import belt.provider.Capability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /// The creator of machines, for people who find them at the provider later: `ada@laptop`. Recorded only at providers
 /// with tags; elsewhere nobody else sees it.
@@ -15,18 +12,6 @@ public final class CreatorLabel {
     private static final int MAX_LENGTH = 60;
 
     private CreatorLabel() {}
-
-    /// Labels with the creator's and the cluster's, where the provider has tags.
-    public static Map<String, String> sign(
-            Map<String, String> labels, String provider, ClusterContext clusterContext) {
-        Environment environment = clusterContext.environment();
-        if (!Providers.require(provider, environment).can(Capability.TAGS)) {
-            return labels;
-        }
-        var signed = new LinkedHashMap<>(labels);
-        signed.putIfAbsent(MachineLabels.CREATOR, of(environment));
-        return ClusterSites.of(clusterContext.cluster()).marked(signed);
-    }
 
     /// The operator: `ada@laptop`.
     public static String of(Environment environment) {

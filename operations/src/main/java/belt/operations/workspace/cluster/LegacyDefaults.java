@@ -4,7 +4,8 @@ import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
 import belt.core.Words;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.ProviderOption;
@@ -24,8 +25,8 @@ final class LegacyDefaults {
 
     /// @return empty where there is no such file
     /// @throws BeltException.InvalidInput if it cannot be read, or names a provider that belt does not have
-    static Optional<ClusterConfig> find(Invocation invocation) {
-        Path file = invocation.environment().path(FILE);
+    static Optional<ClusterConfig> find(Environment environment, Reporter out) {
+        Path file = environment.path(FILE);
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -36,7 +37,7 @@ final class LegacyDefaults {
             throw new BeltException.InvalidInput(
                     StateProblem.CONFIG, FILE + " cannot be read: " + FileFailure.reason(e), e);
         }
-        ProviderType type = Providers.require(written.driver(), invocation.environment());
+        ProviderType type = Providers.require(written.driver(), environment);
         var options = new LinkedHashMap<String, String>();
         written.options()
                 .forEach((key, value) -> {
@@ -48,19 +49,15 @@ final class LegacyDefaults {
                     if (option.filter(each -> !each.secret()).isPresent()) {
                         options.put(word, value);
                     } else {
-                        invocation
-                                .out()
-                                .warn(key + " in " + FILE + " is not used: " + why(type, option));
+                        out.warn(key + " in " + FILE + " is not used: " + why(type, option));
                     }
                 });
-        invocation
-                .out()
-                .say(
-                        FILE
-                                + ": provider "
-                                + type.name()
-                                + " with "
-                                + Words.count(options.size(), "option"));
+        out.say(
+                FILE
+                        + ": provider "
+                        + type.name()
+                        + " with "
+                        + Words.count(options.size(), "option"));
         return Optional.of(new ClusterConfig(type.name(), options));
     }
 

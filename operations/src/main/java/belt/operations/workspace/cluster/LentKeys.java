@@ -2,7 +2,6 @@ package belt.operations.workspace.cluster;
 
 import belt.core.Secret;
 import belt.operations.workspace.invocation.Connections;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,8 +25,8 @@ public final class LentKeys implements Connections.Kept {
     private record Of(Path folder) {}
 
     /// Those of this command.
-    public static LentKeys of(Invocation invocation, ClusterState cluster) {
-        return invocation.connections().of(new Of(cluster.folder()), LentKeys.class, LentKeys::new);
+    public static LentKeys of(Connections connections, ClusterState cluster) {
+        return connections.of(new Of(cluster.folder()), LentKeys.class, LentKeys::new);
     }
 
     /// Says where they come from; it is asked once.

@@ -3,7 +3,7 @@ package belt.operations.workspace.cluster;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -49,9 +49,8 @@ public final class Nodes {
     }
 
     /// The port of nodes' Docker API: `BELT_API_PORT` where they are reached through a port mapping.
-    public static int apiPort(Invocation invocation) {
-        return invocation
-                .environment()
+    public static int apiPort(Environment environment) {
+        return environment
                 .variable("BELT_API_PORT")
                 .map(Integer::valueOf)
                 .orElse(ClusterClient.PORT);

@@ -1,14 +1,14 @@
 package belt.operations.workspace.cluster;
 
 import belt.core.BeltException;
-import belt.operations.workspace.invocation.Invocation;
-import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineState;
 import belt.provider.Selection;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +20,18 @@ public final class StoppedMachines {
     /// A dashboard stays open while machines are started.
     private static final Duration LISTING_LIFE = Duration.ofSeconds(30);
 
-    private final Invocation invocation;
-    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final InstantSource clock;
+    private final Reporter out;
+
     private final Map<String, Listing> byProvider = new HashMap<>();
 
     private record Listing(Instant at, List<Machine> machines) {}
 
-    public StoppedMachines(Invocation invocation, ClusterState cluster) {
-        this.invocation = invocation;
-        this.cluster = cluster;
+    public StoppedMachines(ClusterProviders providers, InstantSource clock, Reporter out) {
+        this.providers = providers;
+        this.clock = clock;
+        this.out = out;
     }
 
     /// Whether belt could start a machine whose record says that it is stopped. An own server has that state whenever it
@@ -64,7 +67,7 @@ public final class StoppedMachines {
     }
 
     private synchronized List<Machine> listing(String provider) {
-        Instant now = invocation.environment().clock().instant();
+        Instant now = clock.instant();
         Listing known = byProvider.get(provider);
         if (known == null || now.isAfter(known.at().plus(LISTING_LIFE))) {
             known = new Listing(now, ask(provider));
@@ -74,10 +77,10 @@ public final class StoppedMachines {
     }
 
     private List<Machine> ask(String name) {
-        try (MachineProvider provider = ClusterContext.of(invocation, cluster).open(name)) {
+        try (MachineProvider provider = providers.open(name)) {
             return provider.list(Selection.cluster());
         } catch (BeltException e) {
-            invocation.out().detail("provider " + name + " could not be asked: " + e.getMessage());
+            out.detail("provider " + name + " could not be asked: " + e.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -17,7 +17,12 @@ public final class Connections implements AutoCloseable {
 
     /// The one that is kept under a key; made if there is none.
     public synchronized <T extends Kept> T of(Object key, Class<T> type, Supplier<T> maker) {
-        return type.cast(kept.computeIfAbsent(key, _ -> maker.get()));
+        Kept known = kept.get(key);
+        if (known == null) { // not computeIfAbsent: the maker may ask for other entries
+            known = maker.get();
+            kept.put(key, known);
+        }
+        return type.cast(known);
     }
 
     @Override

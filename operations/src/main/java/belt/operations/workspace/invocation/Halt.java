@@ -10,8 +10,8 @@ public final class Halt implements Connections.Kept, StopRequest {
     private Halt() {}
 
     /// That of a command.
-    public static Halt of(Invocation invocation) {
-        return invocation.connections().of(Halt.class, Halt.class, Halt::new);
+    public static Halt of(Connections connections) {
+        return connections.of(Halt.class, Halt.class, Halt::new);
     }
 
     public void request() {

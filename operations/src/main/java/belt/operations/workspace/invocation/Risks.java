@@ -1,5 +1,6 @@
 package belt.operations.workspace.invocation;
 
+import belt.operations.workspace.state.Access;
 import java.util.List;
 
 /// Questions about risks, and refusals that are known beforehand. A plan asks nothing: it says what its run will ask for, or
@@ -7,33 +8,40 @@ import java.util.List;
 public final class Risks {
     private static final int NAMED = 10;
 
-    private Risks() {}
+    private final Access access;
+    private final Reporter out;
+    private final Prompt prompt;
+
+    public Risks(Access access, Reporter out, Prompt prompt) {
+        this.access = access;
+        this.out = out;
+        this.prompt = prompt;
+    }
 
     /// Asks about a risk; a plan names it.
     ///
     /// @throws belt.core.BeltException.Refused if it was not accepted
-    public static void confirm(Invocation invocation, String question, Risk risk) {
-        if (invocation.planning()) {
-            invocation.out().warn(asked(question, risk));
+    public void confirm(String question, Risk risk) {
+        if (!access.writes()) {
+            out.warn(asked(question, risk));
         } else {
-            invocation.prompt().confirm(question, risk);
+            prompt.confirm(question, risk);
         }
     }
 
     /// Asks whether to continue in spite of what will be lost.
     ///
     /// @param loss what, as a statement
-    public static void accept(Invocation invocation, String loss, Risk risk) {
-        confirm(invocation, invocation.planning() ? loss : loss + "; continue?", risk);
+    public void accept(String loss, Risk risk) {
+        confirm(!access.writes() ? loss : loss + "; continue?", risk);
     }
 
     /// Asks about a change so large that a name has to be typed; a plan names it.
-    public static void confirmTyped(
-            Invocation invocation, String question, Risk risk, String name) {
-        if (invocation.planning()) {
-            invocation.out().warn(asked(question, risk));
+    public void confirmTyped(String question, Risk risk, String name) {
+        if (!access.writes()) {
+            out.warn(asked(question, risk));
         } else {
-            invocation.prompt().confirmTyped(question, risk, name);
+            prompt.confirmTyped(question, risk, name);
         }
     }
 
@@ -44,9 +52,9 @@ public final class Risks {
     /// Says in a plan that the cluster will refuse it.
     ///
     /// @param why with the command that helps at its end
-    public static void refused(Invocation invocation, String why) {
-        if (invocation.planning()) {
-            invocation.out().warn("this will be refused: " + why);
+    public void refused(String why) {
+        if (!access.writes()) {
+            out.warn("this will be refused: " + why);
         }
     }
 

@@ -1,11 +1,11 @@
 package belt.operations.workspace.migration;
 
 import belt.core.BeltException;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Workspace;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderType;
 import java.util.LinkedHashMap;
@@ -14,35 +14,43 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Converts a cluster of belt 2016.
-///
-/// @param invocation the command
-/// @param importReport collects the results
-public record ClusterImport(Invocation invocation, ImportReport importReport) {
+public final class ClusterImport {
     private static final String NONE = "none";
 
+    private final Workspace workspace;
+    private final Environment environment;
+    private final ImportReport importReport;
+
+    /// @param importReport collects the results
+    public ClusterImport(Workspace workspace, Environment environment, ImportReport importReport) {
+        this.workspace = workspace;
+        this.environment = environment;
+        this.importReport = importReport;
+    }
+
     /// @return the cluster that it is here, or would be; empty if it was left out
-    public Optional<ClusterContext> take(OldBelt.Cluster old) {
+    public Optional<ClusterState> take(OldBelt.Cluster old) {
         try {
             String driver = old.config().driver();
             ProviderType type =
-                    Providers.require(
-                            driver.equals(NONE) ? "generic" : driver, invocation.environment());
+                    Providers.require(driver.equals(NONE) ? "generic" : driver, environment);
             Map<String, String> options = options(old, type);
-            if (invocation.workspace().clusters().contains(old.name())) {
+            if (workspace.clusters().contains(old.name())) {
                 known(old, type, options);
-                return Optional.of(
-                        ClusterContext.of(invocation, invocation.workspace().require(old.name())));
+                return Optional.of(workspace.require(old.name()));
             }
-            ClusterContext made =
-                    ClusterContext.begin(invocation, old.name(), type.name(), options);
+            ClusterState made =
+                    workspace.access().writes()
+                            ? workspace.create(old.name(), type.name(), options)
+                            : workspace.planned(old.name());
             String note =
                     driver.equals(NONE)
                             ? "it had no driver: generic, for servers that you have"
                             : type.name() + ", " + options.size() + " options";
             importReport.taken("cluster", old.name(), note);
             if (!old.host().isEmpty()) {
-                if (!invocation.planning()) {
-                    made.cluster().activate(old.host());
+                if (workspace.access().writes()) {
+                    made.activate(old.host());
                 }
                 importReport.taken("active node", old.name() + "/" + old.host(), "");
             }
@@ -54,7 +62,7 @@ public record ClusterImport(Invocation invocation, ImportReport importReport) {
     }
 
     private void known(OldBelt.Cluster old, ProviderType type, Map<String, String> options) {
-        ClusterState there = invocation.workspace().require(old.name());
+        ClusterState there = workspace.require(old.name());
         if (there.folder()
                 .toAbsolutePath()
                 .normalize()

@@ -3,7 +3,7 @@ package belt.operations.workspace.migration;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.Outcome;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Batch;
@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,18 +35,22 @@ public final class MachineImport {
     private static final List<String> FILES =
             List.of("id_rsa", "ca.pem", "cert.pem", "key.pem", "server.pem", "server-key.pem");
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final InstantSource clock;
     private final ImportReport importReport;
     private final Map<String, Machine> known = new HashMap<>();
 
-    public MachineImport(ClusterContext clusterContext, ImportReport importReport) {
-        this.clusterContext = clusterContext;
+    public MachineImport(
+            ClusterState cluster,
+            ClusterProviders providers,
+            InstantSource clock,
+            ImportReport importReport) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.clock = clock;
         this.importReport = importReport;
-        clusterContext
-                .cluster()
-                .inventory()
-                .machines()
-                .forEach(each -> known.put(each.name(), each));
+        cluster.inventory().machines().forEach(each -> known.put(each.name(), each));
     }
 
     /// Takes all machines of a folder.
@@ -104,17 +109,15 @@ public final class MachineImport {
         Machine there = known.get(config.name());
         if (there != null) {
             if (source.isSame(there)) {
-                if (clusterContext.cluster().access().writes()) {
+                if (cluster.access().writes()) {
                     copyFiles(store, config);
                 }
-                importReport.known(
-                        "machine", config.name(), "in " + clusterContext.cluster().name());
+                importReport.known("machine", config.name(), "in " + cluster.name());
             } else {
                 importReport.failed(
                         "machine",
                         config.name(),
-                        "there is another machine of this name in "
-                                + clusterContext.cluster().name());
+                        "there is another machine of this name in " + cluster.name());
             }
             return;
         }
@@ -122,9 +125,8 @@ public final class MachineImport {
             importReport.failed("machine", config.name(), "it has no address");
             return;
         }
-        if (!clusterContext.cluster().access().writes()) {
-            importReport.taken(
-                    "machine", config.name(), source.note(clusterContext.cluster().name()));
+        if (!cluster.access().writes()) {
+            importReport.taken("machine", config.name(), source.note(cluster.name()));
             return;
         }
         boolean ownKey = copyFiles(store, config);
@@ -132,16 +134,15 @@ public final class MachineImport {
                 source.provider().equals(GENERIC)
                         ? generic(config, source, ownKey)
                         : recorded(config, source, ownKey);
-        clusterContext.cluster().inventory().put(List.of(machine));
+        cluster.inventory().put(List.of(machine));
         known.put(machine.name(), machine);
-        importReport.taken("machine", machine.name(), source.note(clusterContext.cluster().name()));
+        importReport.taken("machine", machine.name(), source.note(cluster.name()));
     }
 
     /// Copies keys and certificates to where only the owner may read them.
     ///
     /// @return whether the machine has an SSH key of its own
     private boolean copyFiles(MachineStore store, MachineConfig config) {
-        ClusterState cluster = clusterContext.cluster();
         Path to = cluster.imported(config.name());
         cluster.makeSecretFolder(to);
         for (String name : FILES) {
@@ -192,7 +193,7 @@ public final class MachineImport {
         if (!key.isEmpty()) {
             options.put("ssh-key", key);
         }
-        try (MachineProvider provider = clusterContext.open(GENERIC, options)) {
+        try (MachineProvider provider = providers.open(GENERIC, options)) {
             MachineSpec spec = MachineSpec.of("existing", "").withLabels(labels(config));
             CreatePlan plan = provider.plan(CreateRequest.of(List.of(config.name()), spec));
             for (Batch batch : plan.batches()) {
@@ -210,11 +211,7 @@ public final class MachineImport {
     /// A cloud's machine, by the cloud's own id.
     private Machine recorded(MachineConfig config, Source source, boolean ownKey) {
         String key = keyFile(config, ownKey);
-        return Machine.named(
-                        config.name(),
-                        source.id(),
-                        source.provider(),
-                        clusterContext.cluster().name())
+        return Machine.named(config.name(), source.id(), source.provider(), cluster.name())
                 .region(source.region())
                 .size(source.size())
                 .image(source.image())
@@ -234,7 +231,7 @@ public final class MachineImport {
                             Files.exists(file) ? file : config.folder().resolve("config.json"))
                     .toInstant();
         } catch (IOException _) {
-            return clusterContext.environment().clock().instant();
+            return clock.instant();
         }
     }
 }

@@ -1,10 +1,11 @@
 package belt.operations.workspace.migration;
 
 import belt.core.Outcome;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.discovery.Discovery;
 import belt.operations.workspace.discovery.HostPort;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Batch;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
@@ -26,15 +27,18 @@ public final class SwarmImport {
     /// The names of hosts that are known by their numbers only: `node1`, `node2`, ….
     private static final String DEFAULT_NAME = "node";
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
     private final ImportReport importReport;
     private final Set<String> names = new HashSet<>();
     private final Map<String, String> known = new LinkedHashMap<>();
 
-    public SwarmImport(ClusterContext clusterContext, ImportReport importReport) {
-        this.clusterContext = clusterContext;
+    public SwarmImport(
+            ClusterState cluster, ClusterProviders providers, ImportReport importReport) {
+        this.cluster = cluster;
+        this.providers = providers;
         this.importReport = importReport;
-        for (Machine machine : clusterContext.cluster().inventory().machines()) {
+        for (Machine machine : cluster.inventory().machines()) {
             names.add(machine.name());
             machine.addresses().forEach(address -> known.put(address, machine.name()));
         }
@@ -53,10 +57,10 @@ public final class SwarmImport {
                 known.put(engine.host(), name);
                 fresh.put(name, engine);
             } else if (!fresh.containsKey(there)) {
-                importReport.known(MACHINE, there, "in " + clusterContext.cluster().name());
+                importReport.known(MACHINE, there, "in " + cluster.name());
             }
         }
-        boolean writes = clusterContext.cluster().access().writes();
+        boolean writes = cluster.access().writes();
         var machines = new ArrayList<Machine>();
         for (Map.Entry<String, HostPort> each : fresh.entrySet()) {
             String name = each.getKey();
@@ -70,11 +74,10 @@ public final class SwarmImport {
                     }
                 }
             }
-            importReport.taken(
-                    MACHINE, name, "in " + clusterContext.cluster().name() + ", " + engine.host());
+            importReport.taken(MACHINE, name, "in " + cluster.name() + ", " + engine.host());
         }
         if (!machines.isEmpty()) {
-            clusterContext.cluster().inventory().put(machines);
+            cluster.inventory().put(machines);
         }
     }
 
@@ -104,7 +107,7 @@ public final class SwarmImport {
         if (engine.port() != Discovery.ENGINE_PORT) {
             labels.put(MachineLabels.ENGINE_PORT, Integer.toString(engine.port()));
         }
-        try (MachineProvider provider = clusterContext.open(GENERIC, options)) {
+        try (MachineProvider provider = providers.open(GENERIC, options)) {
             MachineSpec spec = MachineSpec.of("existing", "").withLabels(labels);
             Batch batch = provider.plan(CreateRequest.of(List.of(name), spec)).batches().getFirst();
             return provider.create(batch, _ -> {}).getFirst();

@@ -6,55 +6,21 @@ import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.StopRequest;
-import belt.operations.applications.compose.SilentEnvironment;
-import belt.operations.workspace.invocation.CommandSession;
-import belt.operations.workspace.invocation.Connections;
-import belt.operations.workspace.invocation.Invocation;
-import belt.operations.workspace.invocation.Limits;
-import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
-import belt.operations.workspace.state.Access;
-import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ApiWaitsTest implements Reporter {
-    @TempDir private Path folder;
-    private final List<String> said = new ArrayList<>();
 
-    private Invocation within(Duration timeout) {
-        var nobody =
-                (Prompt)
-                        Proxy.newProxyInstance(
-                                Prompt.class.getClassLoader(),
-                                new Class<?>[] {Prompt.class},
-                                (_, _, _) -> {
-                                    throw new AssertionError("a wait asks nothing");
-                                });
-        return new CommandSession(
-                SilentEnvironment.of(folder, Map.of(), ""),
-                this,
-                nobody,
-                StopRequest.NEVER,
-                Access.READ_WRITE,
-                new Limits(1, timeout, 1, 0, null),
-                new Invocation.Selection(Optional.empty(), List.of()),
-                false,
-                List.of(),
-                new Connections());
-    }
+    private final List<String> said = new ArrayList<>();
 
     @Test
     void aNodeThatIsNeededIsWaitedForUntilTheTimeoutAndNamed() {
-        var waits = new ApiWaits(within(Duration.ofHours(1)));
+        var waits = new ApiWaits(Duration.ofHours(1), this, StopRequest.NEVER);
         assertThat(waits.of("node1", true, () -> true).goesOn())
                 .accepts(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofMinutes(59))
                 .rejects(Duration.ofHours(1));
@@ -68,7 +34,7 @@ class ApiWaitsTest implements Reporter {
     void aStateIsWaitedForThroughAnElection() throws Exception {
         var looks = new AtomicInteger();
         assertThat(
-                        new Polling(within(Duration.ofMinutes(1)))
+                        new Polling(Duration.ofMinutes(1), this, StopRequest.NEVER)
                                 .until(() -> looks.incrementAndGet() > 1 || electing()))
                 .isTrue();
     }
@@ -79,7 +45,7 @@ class ApiWaitsTest implements Reporter {
                 Assertions.catchThrowableOfType(
                         BeltException.StillRunning.class,
                         () ->
-                                new Polling(within(Duration.ZERO))
+                                new Polling(Duration.ZERO, this, StopRequest.NEVER)
                                         .require(
                                                 "node1 votes",
                                                 CoreProblem.DEADLINE,

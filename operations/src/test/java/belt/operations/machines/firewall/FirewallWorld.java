@@ -4,8 +4,8 @@ import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Invocation;
@@ -115,7 +115,7 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
     /// @param published the words of `--publish`; empty if it is not given
     public void apply(String provider, String operator, Optional<List<String>> published)
             throws InterruptedException {
-        try (MachineProvider open = context.open(provider)) {
+        try (MachineProvider open = context.providers().open(provider)) {
             var firewall =
                     new ClusterFirewall(
                             context,

@@ -120,7 +120,7 @@ class SiteRulesTest {
     void theyAreThereBeforeMachinesThatJoinByThemselves() throws InterruptedException {
         world.create(AWS, EAST, "a");
         world.apply(OCEAN, "192.0.2.7/32", Optional.empty());
-        try (MachineProvider ocean = world.context.open(OCEAN)) {
+        try (MachineProvider ocean = world.context.providers().open(OCEAN)) {
             rules().admit(ocean, List.of(new Site("digitalocean/fra1", List.of(), true)));
         }
         assertThat(world.ec2Rules(EAST)).contains("managers: tcp 2377 from 0.0.0.0/0");

@@ -49,6 +49,8 @@ final class Active implements Command {
         Optional<String> host = call.io().variable("DOCKER_HOST");
         return host.isPresent()
                 && !machine.addresses().isEmpty()
-                && new Endpoint(call.invocation(), cluster, machine).url().equals(host.get());
+                && new Endpoint(call.invocation().environment(), cluster, machine)
+                        .url()
+                        .equals(host.get());
     }
 }

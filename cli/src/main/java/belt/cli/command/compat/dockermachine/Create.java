@@ -13,13 +13,13 @@ import belt.operations.access.api.Endpoint;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Workspace;
@@ -117,7 +117,7 @@ final class Create implements Command {
         }
         boolean first = fleet.cluster().isEmpty();
         ClusterContext clusterContext = fleet.clusterFor(type.name());
-        var options = new LinkedHashMap<>(clusterContext.options(type.name()));
+        var options = new LinkedHashMap<>(clusterContext.providers().options(type.name()));
         options.putAll(own);
         String wanted = call.find(size).orElseGet(() -> drivers.size(call, type, options));
         var order = new Order(clusterContext, type, name, wanted, options, labels);
@@ -191,9 +191,9 @@ final class Create implements Command {
             if (call.access().writes()) {
                 needs.ensurePackages(call.invocation());
             }
-            String key = ClusterKeys.of(order.clusterContext()).sshPublicKey();
+            String key = new WorkspaceWiring(order.clusterContext()).keys().sshPublicKey();
             try (MachineProvider open =
-                    order.clusterContext().open(order.type().name(), order.options())) {
+                    order.clusterContext().providers().open(order.type().name(), order.options())) {
                 open.check();
                 CreatePlan plan =
                         open.plan(
@@ -221,7 +221,7 @@ final class Create implements Command {
     /// belt could no longer find machines that were created at another endpoint or with another profile.
     private static void requireSameReach(Order order) {
         String provider = order.type().name();
-        Map<String, String> before = order.clusterContext().options(provider);
+        Map<String, String> before = order.clusterContext().providers().options(provider);
         List<String> there =
                 order.clusterContext().cluster().inventory().machines().stream()
                         .filter(machine -> machine.provider().equals(provider))
@@ -294,7 +294,10 @@ final class Create implements Command {
                                         .provision(made),
                                 "were made, but are no nodes yet");
                         call.out().line("Checking connection to Docker...");
-                        new Endpoint(call.invocation(), clusterContext.cluster(), made.getFirst())
+                        new Endpoint(
+                                        call.invocation().environment(),
+                                        clusterContext.cluster(),
+                                        made.getFirst())
                                 .version(ANSWER);
                     }
                 });

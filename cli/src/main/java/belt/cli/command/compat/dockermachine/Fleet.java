@@ -5,7 +5,7 @@ import belt.cli.command.Globals;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.access.api.Endpoint;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineProblem;
 import belt.operations.workspace.state.ClusterState;
@@ -91,7 +91,7 @@ record Fleet(Call call) {
         if (machine.state() == MachineState.STOPPED) {
             throw Ssh.notRunning(call, machine, "Host is not running: \"" + machine.name() + "\"");
         }
-        return new Endpoint(call.invocation(), clusterContext().cluster(), machine);
+        return new Endpoint(call.invocation().environment(), clusterContext().cluster(), machine);
     }
 
     /// The machine of this name.
@@ -125,7 +125,7 @@ record Fleet(Call call) {
 
     /// These machines as their providers see them now; where a provider cannot be reached, as recorded.
     List<Machine> refreshed(List<Machine> machines) {
-        List<Machine> now = MachineOperations.refreshed(clusterContext(), false);
+        List<Machine> now = new WorkspaceWiring(clusterContext()).listing().refreshed(false);
         return machines.stream()
                 .map(machine ->
                         now.stream()

@@ -55,7 +55,7 @@ final class Inspect implements Command {
 
     /// Where a client's certificates for the machine are: created if missing, if the cluster's folder is writable.
     private static Path certificates(Call call, ClusterState cluster, Machine machine) {
-        var endpoint = new Endpoint(call.invocation(), cluster, machine);
+        var endpoint = new Endpoint(call.invocation().environment(), cluster, machine);
         return Files.isWritable(cluster.folder())
                 ? endpoint.certificates()
                 : endpoint.imported()

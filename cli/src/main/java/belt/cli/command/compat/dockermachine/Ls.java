@@ -86,7 +86,8 @@ final class Ls implements Command {
 
     private static Row recorded(Call call, ClusterState cluster, Machine machine) {
         boolean runs = machine.state() == MachineState.ACTIVE && !machine.addresses().isEmpty();
-        String url = runs ? new Endpoint(call.invocation(), cluster, machine).url() : "";
+        String url =
+                runs ? new Endpoint(call.invocation().environment(), cluster, machine).url() : "";
         String why = machine.stateReason();
         return new Row(
                 machine,
@@ -132,7 +133,7 @@ final class Ls implements Command {
         if (row.url().isEmpty() || !row.state().equals("Running")) {
             return row;
         }
-        var endpoint = new Endpoint(call.invocation(), cluster, row.machine());
+        var endpoint = new Endpoint(call.invocation().environment(), cluster, row.machine());
         Credentials credentials = keyring.of(endpoint);
         long began = System.nanoTime();
         String version = endpoint.version(credentials, maxWait);

@@ -8,7 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
-import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.transfer.CopyPath;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
@@ -69,7 +69,8 @@ final class Mount implements Command {
                                 CliProblem.BAD_ARGUMENTS,
                                 "there is no folder " + point + " to mount at");
                     }
-                    new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
+                    new AccessWiring(call.invocation(), fleet.clusterContext().cluster())
+                            .ssh()
                             .meet(machine);
                     return exit(
                             sshfs.run(

@@ -11,16 +11,18 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.member.Outage;
-import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.power.PowerRun;
+import belt.operations.membership.rolling.PowerChange;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineProblem;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
@@ -146,7 +148,7 @@ final class Power implements Command {
         if (change == PowerChange.START) {
             return Managers.NONE;
         }
-        Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+        Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         var outage = new Outage(clusterContext, managers, names);
         boolean restarts = change == PowerChange.RESTART;
@@ -193,7 +195,8 @@ final class Power implements Command {
         for (Machine machine : machines) {
             call.out().line(doing() + " \"" + machine.name() + "\"...");
             try (SshSession session =
-                    new ClusterSsh(clusterContext)
+                    new AccessWiring(clusterContext)
+                            .ssh()
                             .client(List.of(machine))
                             .connect(ClusterSsh.target(machine))) {
                 // in the background: the reply must be sent before the network goes down

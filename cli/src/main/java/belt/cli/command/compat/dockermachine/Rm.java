@@ -12,11 +12,12 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.member.NodeCleanup;
 import belt.operations.membership.member.Outage;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class Rm implements Command {
             throws InterruptedException {
         if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
             Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
-            Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+            Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
             managers.lossWithout(names).ifPresent(call.out()::warn);
             var guard =
                     new RelocationGuard(

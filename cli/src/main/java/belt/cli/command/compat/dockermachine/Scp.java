@@ -16,7 +16,7 @@ import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.api.NodeSelection;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.FailureGroup;
 import belt.operations.access.ssh.SshFanout;
@@ -238,8 +238,9 @@ final class Scp implements Command {
         ClusterState cluster = fleet.clusterContext().cluster();
         var fanout =
                 new SshFanout(
-                        call.invocation(),
-                        new ClusterSsh(call.invocation(), cluster).client(machines),
+                        call.invocation().limits(),
+                        call.invocation().interrupts(),
+                        new AccessWiring(call.invocation(), cluster).ssh().client(machines),
                         verb ? 0 : call.get(MachineExec.RETRIES),
                         machine -> CopyPath.target(machine, paths.getFirst().user()));
         var ends = new CommandEnds(machines);
@@ -319,7 +320,7 @@ final class Scp implements Command {
     private static List<Machine> chosen(Call call, String words) throws InterruptedException {
         return words.matches("[\\w.-]+")
                 ? List.of(call.cluster().inventory().require(words))
-                : NodeSelection.of(call.invocation(), List.of(words));
+                : new AccessWiring(call.invocation()).selection().of(List.of(words));
     }
 
     private void copy(Call call, Fleet fleet, List<Source> sources, End target)
@@ -353,7 +354,8 @@ final class Scp implements Command {
             return new LocalEnd(call.io().path(copyPath.path()));
         }
         var client =
-                new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
+                new AccessWiring(call.invocation(), fleet.clusterContext().cluster())
+                        .ssh()
                         .client(List.of(machine));
         return new RemoteEnd(
                 client.connect(CopyPath.target(machine, copyPath.user())), copyPath, asRoot(call));
@@ -398,7 +400,8 @@ final class Scp implements Command {
     /// Without rsync on the machine the stream breaks, and rsync on this host cannot tell why.
     private static void requireRsync(Call call, Machine machine) throws InterruptedException {
         var client =
-                new ClusterSsh(call.invocation(), new Fleet(call).clusterContext().cluster())
+                new AccessWiring(call.invocation(), new Fleet(call).clusterContext().cluster())
+                        .ssh()
                         .client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (!session.run(RemoteCommand.of("command -v rsync")).ok()) {

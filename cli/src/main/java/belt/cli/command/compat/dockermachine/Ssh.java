@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.machine.Terminal;
 import belt.cli.term.Io;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.MachineProblem;
 import belt.operations.workspace.cluster.Providers;
@@ -52,7 +53,8 @@ final class Ssh implements Command {
         }
         requireRunning(call, machine, "SSH command");
         SshClient client =
-                new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
+                new AccessWiring(call.invocation(), fleet.clusterContext().cluster())
+                        .ssh()
                         .client(List.of(machine));
         int from = words.size() > 1 && words.get(1).equals("--") ? 2 : Math.min(1, words.size());
         String command = String.join(" ", words.subList(from, words.size()));

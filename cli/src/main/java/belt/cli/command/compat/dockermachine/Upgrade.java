@@ -5,11 +5,12 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.membership.upgrade.PackageUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -67,7 +68,7 @@ final class Upgrade implements Command {
     private static void upgrade(Call call, ClusterContext clusterContext, Machine machine)
             throws InterruptedException {
         call.out().line("Upgrading docker...");
-        var client = new ClusterSsh(clusterContext).client(List.of(machine));
+        var client = new AccessWiring(clusterContext).ssh().client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (PackageUpgrades.upgradeEngine(session)) {
                 call.out().line("Restarting docker...");

@@ -57,7 +57,7 @@ final class Engines {
     }
 
     private EngineAddress engine(ClusterState cluster, Machine machine) {
-        var endpoint = new Endpoint(call.invocation(), cluster, machine);
+        var endpoint = new Endpoint(call.invocation().environment(), cluster, machine);
         return new EngineAddress(
                 machine.name(),
                 Apis.address(machine),

@@ -4,7 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.core.BeltException;
 import belt.gateway.Entrance;
-import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.pki.Credentials;
 import belt.pki.OperatorCa;
@@ -49,7 +49,7 @@ final class Entrances {
                     .withRemedy("belt manage -H tcp://127.0.0.1:3375");
         }
         var clock = call.io().clock();
-        OperatorCa ca = ClusterKeys.of(call.invocation(), call.cluster()).operatorCa();
+        OperatorCa ca = new WorkspaceWiring(call.invocation()).keys().operatorCa();
         var pair = OperatorCa.newKeyPair();
         var issued = ca.server(pair.getPublic(), "belt-manage", names(host));
         Credentials credentials = Credentials.of(issued.pem(), Pem.of(pair.getPrivate()));

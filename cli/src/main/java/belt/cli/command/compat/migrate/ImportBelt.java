@@ -5,11 +5,11 @@ import belt.cli.command.Command;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.migration.ClusterImport;
 import belt.operations.workspace.migration.ImportProblem;
 import belt.operations.workspace.migration.ImportReport;
-import belt.operations.workspace.migration.MachineImport;
 import belt.operations.workspace.migration.MachineStore;
 import belt.operations.workspace.migration.OldBelt;
 import belt.operations.workspace.state.Workspace;
@@ -47,10 +47,12 @@ final class ImportBelt implements Command {
         }
         var importReport = new ImportReport();
         var old = new OldBelt(folder, defaults);
-        var clusters = new ClusterImport(call.invocation(), importReport);
+        var clusters = new ClusterImport(call.workspace(), call.io().environment(), importReport);
         var taken = new HashMap<String, ClusterContext>();
         for (OldBelt.Cluster cluster : old.clusters(importReport)) {
-            Optional<ClusterContext> clusterContext = clusters.take(cluster);
+            Optional<ClusterContext> clusterContext =
+                    clusters.take(cluster)
+                            .map(state -> ClusterContext.lazy(call.invocation(), state));
             if (clusterContext.isPresent()) {
                 taken.put(cluster.name(), clusterContext.get());
                 machines(call, importReport, cluster, clusterContext.get());
@@ -78,7 +80,8 @@ final class ImportBelt implements Command {
         if (Files.isDirectory(store.resolve("machines"))) {
             LockedRun.toPlan(call, clusterContext, "import belt")
                     .run(() ->
-                            new MachineImport(clusterContext, importReport)
+                            new WorkspaceWiring(clusterContext)
+                                    .machineImport(importReport)
                                     .take(MachineStore.open(store)));
         }
     }

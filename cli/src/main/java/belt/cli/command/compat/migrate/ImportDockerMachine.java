@@ -5,10 +5,10 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.migration.ImportReport;
 import belt.operations.workspace.migration.MachineConfig;
-import belt.operations.workspace.migration.MachineImport;
 import belt.operations.workspace.migration.MachineStore;
 import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
@@ -45,7 +45,10 @@ final class ImportDockerMachine implements Command {
                             ClusterContext.of(call.invocation(), ImportTarget.of(call));
                     var importReport = new ImportReport();
                     LockedRun.of(call, clusterContext, "import docker-machine")
-                            .run(() -> new MachineImport(clusterContext, importReport).take(store));
+                            .run(() ->
+                                    new WorkspaceWiring(clusterContext)
+                                            .machineImport(importReport)
+                                            .take(store));
                     int exit = ImportTable.print(call, importReport);
                     if (importReport.count("machine") > 0) {
                         call.out().next("belt machine ls");

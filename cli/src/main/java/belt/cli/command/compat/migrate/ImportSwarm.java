@@ -7,10 +7,10 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.compat.gateway.DiscoveryOptions;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.discovery.HostPort;
 import belt.operations.workspace.migration.ImportReport;
-import belt.operations.workspace.migration.SwarmImport;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -43,7 +43,8 @@ final class ImportSwarm implements Command {
                         .active()
                         .isPresent()) { // an import that may not write only reports
             var planned = new ImportReport();
-            new SwarmImport(ClusterContext.of(call.invocation(), call.cluster()), planned)
+            new WorkspaceWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                    .swarmImport(planned)
                     .take(engines, call.get(user));
             return ImportTable.print(call, planned);
         }
@@ -57,7 +58,8 @@ final class ImportSwarm implements Command {
                     var report = new ImportReport();
                     LockedRun.of(call, clusterContext, "import swarm")
                             .run(() ->
-                                    new SwarmImport(clusterContext, report)
+                                    new WorkspaceWiring(clusterContext)
+                                            .swarmImport(report)
                                             .take(engines, call.get(user)));
                     int exit = ImportTable.print(call, report);
                     if (report.count("machine") > 0) {

@@ -1,0 +1,173 @@
+package belt.operations.access.api;
+
+import belt.client.ChangePolicy;
+import belt.client.ClusterClient;
+import belt.client.Credentials;
+import belt.client.link.Link;
+import belt.client.link.Patience;
+import belt.client.link.Route;
+import belt.operations.access.ssh.ApiRoutes;
+import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.SecretWords;
+import belt.provider.IpAddress;
+import belt.provider.Machine;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/// The open API clients of a command, one for each machine. Thread-safe.
+public final class ApiClients {
+    private static final int KNOCK_MILLIS = 1000;
+
+    private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
+    private final OperatorCertificate certificate;
+    private final ApiRoutes routes;
+    private final StoppedMachines stopped;
+    private final ApiWaits waits;
+    private final Access access;
+    private final List<String> command;
+    private final boolean needsEach;
+
+    /// @param command the command line, for the cluster's history
+    /// @param needsEach whether a node that hangs is waited for until the timeout
+    public ApiClients(
+            OperatorCertificate certificate,
+            ApiRoutes routes,
+            StoppedMachines stopped,
+            ApiWaits waits,
+            Access access,
+            List<String> command,
+            boolean needsEach) {
+        this.certificate = certificate;
+        this.routes = routes;
+        this.stopped = stopped;
+        this.waits = waits;
+        this.access = access;
+        this.command = command;
+        this.needsEach = needsEach;
+    }
+
+    /// What makes a client another one: a start may give a machine another address.
+    private record Key(
+            String name,
+            ApiRoutes.Place place,
+            boolean stopped,
+            boolean socket,
+            X509Certificate certificate) {}
+
+    ClusterClient client(Machine machine, boolean socket) {
+        Credentials own = certificate.credentials();
+        ApiRoutes.Place place = place(machine);
+        Route route =
+                direct ->
+                        open(machine, socket ? () -> routes.portOrSocket(machine, direct) : direct);
+        return clients.computeIfAbsent(
+                new Key(
+                        machine.name(),
+                        place,
+                        StoppedMachines.isRecorded(machine),
+                        socket,
+                        own.certificate()),
+                _ ->
+                        ClusterClient.of(
+                                own,
+                                place.host(),
+                                place.port(),
+                                route,
+                                patience(machine, () -> true),
+                                new ChangePolicy(
+                                        access.writes(),
+                                        "belt "
+                                                + String.join(
+                                                        " ", SecretWords.forOthers(command)))));
+    }
+
+    /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
+    /// provider is asked only to explain a failure.
+    private Link open(Machine machine, Route.Direct way) throws IOException {
+        if (!machine.network().site().isEmpty()) {
+            stopped.requireRunning(machine);
+        }
+        try {
+            return way.open();
+        } catch (IOException e) {
+            stopped.requireRunning(machine);
+            throw e;
+        }
+    }
+
+    private ApiRoutes.Place place(Machine machine) {
+        if (machine.addresses().isEmpty()) {
+            stopped.requireRunning(machine);
+        }
+        return routes.through(machine)
+                .orElseGet(() -> new ApiRoutes.Place(Apis.address(machine), port()));
+    }
+
+    boolean knock(Machine machine) {
+        if (machine.addresses().isEmpty() || StoppedMachines.isRecorded(machine)) {
+            return false;
+        }
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(Apis.address(machine), port()), KNOCK_MILLIS);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    String dockerHost(Machine machine) throws InterruptedException {
+        stopped.requireRunning(machine);
+        if (routes.hasSocket(machine) && refuses(machine)) {
+            return "unix://" + routes.socketFile(machine);
+        }
+        ApiRoutes.Place place = place(machine);
+        return "tcp://" + IpAddress.withPort(place.host(), place.port());
+    }
+
+    boolean refuses(Machine machine) {
+        try (var socket = new Socket()) {
+            ApiRoutes.Place place = place(machine);
+            socket.connect(new InetSocketAddress(place.host(), place.port()), 3000);
+            return false;
+        } catch (ConnectException _) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    OperatorCertificate certificate() {
+        return certificate;
+    }
+
+    int port() {
+        return routes.port();
+    }
+
+    boolean hasSocket(Machine machine) {
+        return routes.hasSocket(machine);
+    }
+
+    /// @param wanted whether anybody still waits for the response
+    Patience patience(Machine machine, BooleanSupplier wanted) {
+        return waits.of(machine.name(), needsEach, wanted);
+    }
+
+    /// For a machine that the command can do without.
+    Patience briefPatience(Machine machine) {
+        return waits.of(machine.name(), false, () -> true);
+    }
+
+    void close() {
+        clients.values().forEach(ClusterClient::close);
+        routes.close();
+    }
+}

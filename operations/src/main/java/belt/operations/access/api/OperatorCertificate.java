@@ -1,0 +1,87 @@
+package belt.operations.access.api;
+
+import belt.client.Credentials;
+import belt.core.BeltException;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.state.ClusterState;
+import belt.pki.curve.QuickCurve;
+import java.nio.file.Files;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+
+/// The certificate with which the operator calls the nodes' APIs. Thread-safe: the object's lock guards the cached credentials.
+public final class OperatorCertificate {
+    private final ClusterState cluster;
+    private final InstantSource clock;
+    private @Nullable Credentials credentials;
+    private long readMillis;
+
+    public OperatorCertificate(ClusterState cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /// Renews the certificate if more than half of its lifetime has passed and the CA's key is available. Reads it again if the
+    /// command has replaced its file.
+    public synchronized Credentials credentials() {
+        long modified = modifiedMillis();
+        if (credentials == null || (modified != 0 && modified != readMillis)) {
+            QuickCurve.register();
+            Credentials read = hasCertificate() ? stored() : null;
+            if (read == null || aged(read.certificate())) {
+                read = renewed(read);
+                modified = modifiedMillis();
+            }
+            credentials = read;
+            readMillis = modified;
+        }
+        return credentials;
+    }
+
+    /// Whether there is a certificate, or one can be issued.
+    public boolean isAvailable() {
+        return hasCertificate() || canRenew();
+    }
+
+    /// Zero if the file does not exist.
+    private long modifiedMillis() {
+        return cluster.certificates().resolve("cert.pem").toFile().lastModified();
+    }
+
+    private Credentials stored() {
+        try {
+            return Credentials.read(cluster.certificates());
+        } catch (BeltException.MissingCredentials e) {
+            throw canRenew() ? e.withRemedy("belt cert renew") : e;
+        }
+    }
+
+    private Credentials renewed(@Nullable Credentials old) {
+        if (!canRenew()) {
+            return old == null ? Credentials.read(cluster.certificates()) : old;
+        }
+        var keys = new ClusterKeys(cluster, clock);
+        String user = System.getProperty("user.name", "operator");
+        if (!cluster.access().writes()) {
+            return keys.withPassingCertificate(user, Credentials::read);
+        }
+        keys.ensureClientCertificate(user);
+        return Credentials.read(cluster.certificates());
+    }
+
+    private boolean hasCertificate() {
+        return Files.exists(cluster.folder().resolve("certs/cert.pem"));
+    }
+
+    private boolean canRenew() {
+        return Files.isWritable(cluster.folder().resolve("pki/ca-key.pem"));
+    }
+
+    private boolean aged(X509Certificate certificate) {
+        Instant from = certificate.getNotBefore().toInstant();
+        Instant until = certificate.getNotAfter().toInstant();
+        return clock.instant().isAfter(ClusterKeys.halfway(from, until));
+    }
+}

@@ -1,0 +1,209 @@
+package belt.operations.workspace.cluster;
+
+import belt.core.BeltException;
+import belt.core.StopRequest;
+import belt.operations.Progress;
+import belt.operations.workspace.credential.CredentialFinder;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Capability;
+import belt.provider.Credentials;
+import belt.provider.MachineProvider;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderOption;
+import belt.provider.ProviderOptions;
+import belt.provider.ProviderType;
+import belt.provider.Surroundings;
+import belt.provider.Waiting;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/// Opens providers with a cluster's account and options. They are read-only if the cluster's state is.
+public final class ClusterProviders {
+    /// The option that names the account, which is belt's own and not the provider's.
+    public static final String ACCOUNT = "account";
+
+    /// The options by which later calls reach a provider and its machines. All others only matter when machines are made.
+    private static final Set<String> REACH =
+            Set.of(
+                    ACCOUNT,
+                    "endpoint",
+                    "api-url",
+                    "ca-bundle",
+                    "insecure-transport",
+                    "profile",
+                    "instance-credentials",
+                    "ssh-user",
+                    "ssh-port",
+                    "ssh-keypath",
+                    "ssh-key-path",
+                    "use-private-address",
+                    "private-address-only");
+
+    private final ClusterState cluster;
+    private final Supplier<ClusterConfig> config;
+    private final Environment environment;
+    private final Limits limits;
+    private final StopRequest stop;
+
+    public ClusterProviders(
+            ClusterState cluster,
+            Supplier<ClusterConfig> config,
+            Environment environment,
+            Limits limits,
+            StopRequest stop) {
+        this.cluster = cluster;
+        this.config = config;
+        this.environment = environment;
+        this.limits = limits;
+        this.stop = stop;
+    }
+
+    /// The cluster's default provider and its options.
+    public ClusterConfig config() {
+        return config.get();
+    }
+
+    /// The provider type with this name.
+    public ProviderType type(String name) {
+        return Providers.require(name, environment);
+    }
+
+    /// Adds the creator's and the cluster's labels, if the provider supports tags.
+    public Map<String, String> withCreator(Map<String, String> labels, String provider) {
+        if (!type(provider).can(Capability.TAGS)) {
+            return labels;
+        }
+        var signed = new LinkedHashMap<>(labels);
+        signed.putIfAbsent(MachineLabels.CREATOR, CreatorLabel.of(environment));
+        return ClusterSites.of(cluster).marked(signed);
+    }
+
+    /// The kind of provider that new machines come from.
+    public ProviderType defaultType() {
+        return Providers.require(config().driver(), environment);
+    }
+
+    /// A provider for this cluster, with the cluster's account, and its options if it is the one of the configuration.
+    ///
+    /// @throws BeltException.MissingCredentials if it needs credentials and there are none
+    public MachineProvider open(String name) {
+        return open(name, options(name));
+    }
+
+    /// The same; what it waits for is shown.
+    public MachineProvider open(String name, Progress progress) {
+        return open(name, options(name), progress);
+    }
+
+    /// A provider for this cluster with these options.
+    public MachineProvider open(String name, Map<String, String> options) {
+        return open(name, options, around());
+    }
+
+    /// The same; what it waits for is shown.
+    public MachineProvider open(String name, Map<String, String> options, Progress progress) {
+        return open(name, options, around(progress));
+    }
+
+    private MachineProvider open(String name, Map<String, String> options, Surroundings around) {
+        ProviderType type = Providers.require(name, environment);
+        var own = new LinkedHashMap<>(options);
+        Optional<String> account =
+                Optional.ofNullable(own.remove(ACCOUNT)).filter(text -> !text.isEmpty());
+        MachineProvider provider =
+                type.open(
+                        new ProviderContext(
+                                cluster.name(),
+                                cluster.folder(),
+                                own,
+                                credentials(type, account),
+                                around,
+                                limits.parallel(),
+                                limits.timeout()));
+        return cluster.access().writes() ? provider : new ReadOnlyProvider(provider);
+    }
+
+    /// The options to reach a provider with: those that `belt machine create` was last given for it, and those of the
+    /// configuration if it is for this provider.
+    public Map<String, String> options(String name) {
+        var options = new LinkedHashMap<>(cluster.optionsOf(name));
+        if (name.equals(config().driver())) {
+            options.putAll(config().options());
+        }
+        return options;
+    }
+
+    /// Keeps those of a provider's options that later calls need to reach it. The caller holds the lock.
+    public void keepReach(String name, Map<String, String> given) {
+        var reach = new LinkedHashMap<>(cluster.optionsOf(name));
+        given.forEach((key, value) -> {
+            if (REACH.contains(key)) {
+                reach.put(key, value);
+            }
+        });
+        if (!reach.isEmpty()) {
+            cluster.saveOptionsOf(name, reach);
+        }
+    }
+
+    /// The user data that a provider's own option names; empty if there is none.
+    ///
+    /// @throws BeltException.InvalidInput if its file cannot be read
+    public String userData(ProviderType type, Map<String, String> options) {
+        var own = new LinkedHashMap<>(options);
+        own.remove(ACCOUNT);
+        var context =
+                ProviderContext.of(cluster.name(), cluster.folder(), around()).withOptions(own);
+        return ProviderOptions.read(type, context).userData().orElse("");
+    }
+
+    /// What providers have from the outside world.
+    public Surroundings around() {
+        return around(Waiting.real());
+    }
+
+    /// The same; what is waited for is shown, and Ctrl-C ends the waiting.
+    public Surroundings around(Progress progress) {
+        return around(new ShownWaiting(progress, stop));
+    }
+
+    private Surroundings around(Waiting waiting) {
+        return new Surroundings(
+                environment.clock(),
+                waiting,
+                environment.env(),
+                environment.xdg("XDG_STATE_HOME", ".local/state").resolve("accounts"));
+    }
+
+    /// Fetching secrets from a command may take a while; Ctrl-C then counts as none.
+    private Credentials credentials(ProviderType type, Optional<String> account) {
+        try {
+            return new CredentialFinder(environment).find(type, account);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Credentials.none();
+        }
+    }
+
+    /// The providers where this cluster may have resources: those in its configuration, inventory and journal, and
+    /// those that need no account.
+    public Set<String> used() {
+        var names = new TreeSet<String>();
+        names.add(config().driver());
+        cluster.inventory().machines().forEach(machine -> names.add(machine.provider()));
+        cluster.journal(environment.clock()).entries().stream()
+                .flatMap(entry -> Optional.ofNullable(entry.details().get("provider")).stream())
+                .forEach(names::add);
+        Providers.all().stream()
+                .filter(type -> type.options().stream().noneMatch(ProviderOption::secret))
+                .forEach(type -> names.add(type.name()));
+        return names;
+    }
+}

@@ -1,0 +1,119 @@
+package belt.operations.workspace.cluster;
+
+import belt.core.BeltException;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Inventory;
+import belt.operations.workspace.state.Journal;
+import belt.provider.Capability;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.Selection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Lists a cluster's machines: the inventory, updated with what the providers report.
+public final class MachineListing {
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Reporter out;
+
+    public MachineListing(ClusterState cluster, ClusterProviders providers, Reporter out) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.out = out;
+    }
+
+    /// The state of a cluster's machines at their providers.
+    ///
+    /// @param machines the inventory, updated from the listings
+    /// @param vanished ids of machines on record that their providers, which did answer, do not know any more
+    /// @param broken lines of the inventory that cannot be read
+    public record Look(List<Machine> machines, Set<String> vanished, List<Journal.Broken> broken) {}
+
+    /// The inventory, with what the providers say now. A provider that cannot be reached (another user's machines, no
+    /// network) leaves the record as it is.
+    ///
+    /// @param save whether to write down what changed; only with the lock. An invocation that only plans writes nothing
+    public List<Machine> refreshed(boolean save) {
+        return look(save).machines();
+    }
+
+    /// The inventory, updated from those providers that answer without a network: for sessions that only show, which
+    /// must not wait for a cloud.
+    public Look shown() {
+        return look(false, MachineListing::isInstant);
+    }
+
+    /// Whether a provider's listing costs nothing.
+    public static boolean isInstant(String provider) {
+        return Providers.builtIn(provider)
+                .filter(type -> type.capabilities().contains(Capability.INSTANT_LIST))
+                .isPresent();
+    }
+
+    /// As {@link #refreshed}, with what has vanished.
+    public Look look(boolean save) {
+        return look(save, _ -> true);
+    }
+
+    private Look look(boolean save, Predicate<String> asked) {
+        var byName = new LinkedHashMap<String, Machine>();
+        Inventory inventory = cluster.inventory();
+        boolean write = save && cluster.access().writes();
+        Inventory.Reading reading =
+                save ? new Inventory.Reading(inventory.machines(), List.of()) : inventory.read();
+        List<Machine> recorded = reading.machines();
+        recorded.forEach(machine -> byName.put(machine.name(), machine));
+        var names = new TreeSet<String>();
+        recorded.forEach(machine -> names.add(machine.provider()));
+        names.add(providers.config().driver());
+        names.removeIf(asked.negate());
+        var vanished = new LinkedHashSet<String>();
+        boolean changed = false;
+        for (String name : names) {
+            try (MachineProvider provider = providers.open(name)) {
+                List<Machine> seen =
+                        provider.list(Selection.cluster()).stream()
+                                .filter(machine -> belongs(machine))
+                                .toList();
+                Set<String> ids = seen.stream().map(Machine::id).collect(Collectors.toSet());
+                recorded.stream()
+                        .filter(machine -> machine.provider().equals(name))
+                        .filter(machine -> !ids.contains(machine.id()))
+                        .filter(machine -> !machine.labels().containsKey(MachineLabels.IMPORTED))
+                        .forEach(machine -> vanished.add(machine.id()));
+                for (Machine machine : seen) {
+                    Machine known = byName.get(machine.name());
+                    boolean surplus = // a second one of that name: not the one on record
+                            known != null
+                                    && !known.id().equals(machine.id())
+                                    && ids.contains(known.id());
+                    if (!surplus) {
+                        changed |= !machine.equals(byName.put(machine.name(), machine));
+                    }
+                }
+            } catch (BeltException e) {
+                out.detail("provider " + name + " could not be asked: " + e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        if (changed && write) {
+            new MachineHostKeys(cluster).follow(recorded, byName.values());
+            cluster.inventory().save(byName.values());
+        }
+        return new Look(List.copyOf(byName.values()), vanished, reading.broken());
+    }
+
+    /// Another clone on this host may have a cluster of the same name: its machines are not ours.
+    private boolean belongs(Machine seen) {
+        return seen.cluster().equals(cluster.name());
+    }
+}
