@@ -31,6 +31,11 @@ public final class Preflight {
                                         .secrets(withIds(spec.container().secrets()))
                                         .configs(withIds(spec.container().configs())));
         check(SpecCodec.SERVICE, complete, ServiceCheck::check);
+        try {
+            spec.checkRoutes();
+        } catch (IllegalArgumentException e) {
+            throw failure(ApiError.badRequest("service " + spec.name() + ": " + e.getMessage()));
+        }
     }
 
     public static void check(NetworkSpec spec) {

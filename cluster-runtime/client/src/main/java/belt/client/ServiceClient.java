@@ -9,9 +9,11 @@ import belt.client.usage.ScalingSummary;
 import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +100,7 @@ public final class ServiceClient {
 
     /// @param login the nodes' credentials for the image's registry, as in the API's `X-Registry-Auth`; empty for none
     public String create(ServiceSpec spec, Secret login) {
+        requireSupport(spec);
         return create(Specs.encode(SpecCodec.SERVICE, spec), login);
     }
 
@@ -113,7 +116,39 @@ public final class ServiceClient {
     /// @param login as in {@link #create(ServiceSpec, Secret)}; if empty, the service keeps its credentials
     public ServiceSummary changeTyped(
             String name, UnaryOperator<ServiceSpec> change, Secret login) {
-        return change(name, stored -> Specs.update(SpecCodec.SERVICE, stored, change), login);
+        return change(
+                name,
+                stored ->
+                        Specs.update(
+                                SpecCodec.SERVICE,
+                                stored,
+                                live -> {
+                                    ServiceSpec changed = change.apply(live);
+                                    requireSupport(changed);
+                                    return changed;
+                                }),
+                login);
+    }
+
+    /// Rejects a spec with settings that the leader would ignore. Sends no request unless it has recent settings.
+    public void requireSupport(ServiceSpec spec) {
+        requireFeatures(spec.name(), ContainerFeatures.CURRENT.requiredBy(spec.container()));
+    }
+
+    void requireFeatures(String service, List<String> required) {
+        if (required.isEmpty()) {
+            return;
+        }
+        var missing = new ArrayList<>(required);
+        api.find("/belt/v1/container-features")
+                .ifPresent(leader -> missing.removeAll(leader.texts("Features")));
+        if (!missing.isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            ClientProblem.REFUSED,
+                            "service %s uses %s, which the leader's version of beltd does not support"
+                                    .formatted(service, String.join(", ", missing)))
+                    .withRemedy("belt upgrade");
+        }
     }
 
     /// Reverts a service to its spec before the last update.

@@ -1,10 +1,13 @@
 package belt.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ScriptedNode.Answer;
 import belt.model.Availability;
+import belt.model.ServiceSpec;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +82,24 @@ class NewerManagerTest {
                 ClusterClient client = old.client()) {
             assertThat(client.ping())
                     .isEqualTo(new ClusterClient.Standing("active/manager", false, ""));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 404})
+    void anOlderLeaderIsNotSentSettingsThatItWouldIgnore(int status) throws Exception {
+        try (ScriptedNode node =
+                        ScriptedNode.start(
+                                folder,
+                                _ -> Answer.of(status, "{\"Features\":[\"container.a\"]}"));
+                ClusterClient client = node.client()) {
+            client.services().requireSupport(ServiceSpec.ofImage("web", "hello"));
+            assertThat(node.requests()).isEmpty();
+            assertThatThrownBy(() ->
+                            client.services()
+                                    .requireFeatures("web", List.of("container.a", "container.b")))
+                    .hasMessageContaining(
+                            status == 200 ? "uses container.b," : "uses container.a, container.b,");
         }
     }
 }

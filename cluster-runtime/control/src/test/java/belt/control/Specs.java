@@ -55,35 +55,7 @@ public final class Specs {
     }
 
     public static ContainerSpec container(String image, Privileges privileges) {
-        return new ContainerSpec(
-                image,
-                Map.of(),
-                List.of(),
-                List.of(),
-                "",
-                List.of(),
-                "",
-                "",
-                List.of(),
-                false,
-                false,
-                false,
-                "",
-                null,
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                ContainerSpec.Dns.NONE,
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "",
-                0,
-                privileges);
+        return ContainerSpec.builder().image(image).privileges(privileges).build();
     }
 
     /// The service with secrets.

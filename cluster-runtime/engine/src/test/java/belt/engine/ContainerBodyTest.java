@@ -36,34 +36,17 @@ class ContainerBodyTest {
             @Nullable Healthcheck health,
             List<String> hosts,
             List<String> ulimits) {
-        return new ContainerSpec(
-                "busybox",
-                Map.of(),
-                command,
-                args,
-                "",
-                List.of(),
-                "",
-                "",
-                List.of(),
-                false,
-                false,
-                false,
-                "SIGINT",
-                Duration.ofMillis(1500),
-                null,
-                hosts,
-                mounts,
-                List.of(),
-                List.of(),
-                health,
-                ContainerSpec.Dns.NONE,
-                Map.of(),
-                List.of(),
-                List.of(),
-                ulimits,
-                "",
-                0);
+        return ContainerSpec.builder()
+                .image("busybox")
+                .command(command)
+                .args(args)
+                .stopSignal("SIGINT")
+                .stopGracePeriod(Duration.ofMillis(1500))
+                .hosts(hosts)
+                .mounts(mounts)
+                .healthcheck(health)
+                .ulimits(ulimits)
+                .build();
     }
 
     private static JsonNode body(ContainerSpec spec, NewContainer.Binding... ports) {

@@ -19,34 +19,11 @@ class LaterApiTest {
         var mount = new Mount("volume", "v", "/d", false, "", "", false, false, options, null);
         ContainerSpec empty = RecordCodec.of(ContainerSpec.class).decode(new byte[0]);
         ContainerSpec spec =
-                new ContainerSpec(
-                        "busybox",
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        List.of(),
-                        "",
-                        "",
-                        List.of(),
-                        false,
-                        false,
-                        false,
-                        "",
-                        null,
-                        null,
-                        List.of(),
-                        List.of(mount),
-                        List.of(),
-                        List.of(),
-                        null,
-                        empty.dns(),
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        0);
+                ContainerSpec.builder()
+                        .image("busybox")
+                        .mounts(List.of(mount))
+                        .dns(empty.dns())
+                        .build();
         return new NewContainer("web.1", spec, Map.of(), Resources.NONE, null, List.of(), "");
     }
 

@@ -84,66 +84,6 @@ public record ContainerSpec(
         ulimits = List.copyOf(ulimits);
     }
 
-    /// A container with the engine's default security options.
-    public ContainerSpec(
-            String image,
-            Map<String, String> labels,
-            List<String> command,
-            List<String> args,
-            String hostname,
-            List<String> env,
-            String dir,
-            String user,
-            List<String> groups,
-            boolean tty,
-            boolean openStdin,
-            boolean readOnly,
-            String stopSignal,
-            @Nullable Duration stopGracePeriod,
-            @Nullable Boolean init,
-            List<String> hosts,
-            List<Mount> mounts,
-            List<FileReference> secrets,
-            List<FileReference> configs,
-            @Nullable Healthcheck healthcheck,
-            Dns dns,
-            Map<String, String> sysctls,
-            List<String> capabilityAdd,
-            List<String> capabilityDrop,
-            List<String> ulimits,
-            String isolation,
-            long oomScoreAdj) {
-        this(
-                image,
-                labels,
-                command,
-                args,
-                hostname,
-                env,
-                dir,
-                user,
-                groups,
-                tty,
-                openStdin,
-                readOnly,
-                stopSignal,
-                stopGracePeriod,
-                init,
-                hosts,
-                mounts,
-                secrets,
-                configs,
-                healthcheck,
-                dns,
-                sysctls,
-                capabilityAdd,
-                capabilityDrop,
-                ulimits,
-                isolation,
-                oomScoreAdj,
-                Privileges.NONE);
-    }
-
     /// A builder with nothing set.
     public static ContainerSpecBuilder builder() {
         return new ContainerSpecBuilder();

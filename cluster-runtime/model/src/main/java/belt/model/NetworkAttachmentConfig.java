@@ -2,6 +2,7 @@ package belt.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// A network that a task is to be attached to.
 ///
@@ -10,6 +11,9 @@ import java.util.Map;
 /// @param driverOptions driver options
 public record NetworkAttachmentConfig(
         String target, List<String> aliases, Map<String, String> driverOptions) {
+    /// The targets that exist on every node, and are not networks of the cluster.
+    public static final Set<String> ON_EVERY_NODE = Set.of("bridge", "host", "none");
+
     private static final Map<String, String> IMPLIED = Map.of("belt.implied", "true");
 
     public NetworkAttachmentConfig {

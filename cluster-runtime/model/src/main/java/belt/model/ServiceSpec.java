@@ -2,6 +2,8 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
+import belt.model.route.Acme;
+import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
 import java.util.HashMap;
@@ -286,5 +288,22 @@ public record ServiceSpec(
     /// one. Zero on either side is never a result of autoscaling.
     public ServiceSpec keepingScaled(long current) {
         return withBounded(replicas() == 0 || current == 0 ? replicas() : current);
+    }
+
+    /// @throws IllegalArgumentException if its labels describe invalid routes, or routes that cannot reach it
+    public void checkRoutes() {
+        if (!Route.anyIn(labels)) {
+            return;
+        }
+        Route.of(labels);
+        Acme.of(labels);
+        boolean onClusterNetwork =
+                task.networks().stream()
+                        .anyMatch(each ->
+                                !NetworkAttachmentConfig.ON_EVERY_NODE.contains(each.target()));
+        if (job() || endpointMode() != EndpointMode.VIP || !onClusterNetwork) {
+            throw new IllegalArgumentException(
+                    "a route needs a service that is no job, has the endpoint mode vip and is on a network of the cluster");
+        }
     }
 }

@@ -10,34 +10,32 @@ import org.junit.jupiter.api.Test;
 class ContainerSpecBuilderTest {
     /// All components of the same type have different values.
     private static final ContainerSpec SPEC =
-            new ContainerSpec(
-                    "image",
-                    Map.of("label", "1"),
-                    List.of("command"),
-                    List.of("args"),
-                    "hostname",
-                    List.of("env=1"),
-                    "dir",
-                    "user",
-                    List.of("groups"),
-                    true,
-                    false,
-                    true,
-                    "SIGINT",
-                    Duration.ofSeconds(3),
-                    true,
-                    List.of("hosts"),
-                    List.of(),
-                    List.of(new FileReference("secret", "x", "x", "0", "0", 0444)),
-                    List.of(new FileReference("config", "x", "x", "0", "0", 0444)),
-                    null,
-                    new ContainerSpec.Dns(List.of("10.0.0.1"), List.of(), List.of()),
-                    Map.of("sysctl", "1"),
-                    List.of("add"),
-                    List.of("drop"),
-                    List.of("ulimits"),
-                    "isolation",
-                    5);
+            ContainerSpec.builder()
+                    .image("image")
+                    .labels(Map.of("label", "1"))
+                    .command(List.of("command"))
+                    .args(List.of("args"))
+                    .hostname("hostname")
+                    .env(List.of("env=1"))
+                    .dir("dir")
+                    .user("user")
+                    .groups(List.of("groups"))
+                    .tty(true)
+                    .readOnly(true)
+                    .stopSignal("SIGINT")
+                    .stopGracePeriod(Duration.ofSeconds(3))
+                    .init(true)
+                    .hosts(List.of("hosts"))
+                    .secrets(List.of(new FileReference("secret", "x", "x", "0", "0", 0444)))
+                    .configs(List.of(new FileReference("config", "x", "x", "0", "0", 0444)))
+                    .dns(new ContainerSpec.Dns(List.of("10.0.0.1"), List.of(), List.of()))
+                    .sysctls(Map.of("sysctl", "1"))
+                    .capabilityAdd(List.of("add"))
+                    .capabilityDrop(List.of("drop"))
+                    .ulimits(List.of("ulimits"))
+                    .isolation("isolation")
+                    .oomScoreAdj(5)
+                    .build();
 
     @Test
     void whatIsNotChangedStays() {

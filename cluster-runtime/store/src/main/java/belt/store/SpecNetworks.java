@@ -15,8 +15,6 @@ import java.util.Set;
 
 /// Determines the cluster's networks of a service.
 public final class SpecNetworks {
-    /// Names by which specs refer to networks that exist on every node.
-    private static final Set<String> ON_EVERY_NODE = Set.of("bridge", "host", "none");
 
     /// A task on one of these two is on no other network.
     private static final Set<String> ALONE = Set.of("host", "none");
@@ -25,7 +23,7 @@ public final class SpecNetworks {
 
     /// Whether a reference in a spec means a network that exists on every node, and not one of the cluster's.
     public static boolean isOnEveryNode(String target) {
-        return ON_EVERY_NODE.contains(target);
+        return NetworkAttachmentConfig.ON_EVERY_NODE.contains(target);
     }
 
     /// Whether its tasks need nodes that support the cluster's networks.

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.engine.DockerEngine;
 import belt.engine.EngineFacts;
 import belt.engine.plugin.NetworkPlugin;
+import belt.model.ContainerFeatures;
 import belt.model.EngineDescription;
 import belt.model.GenericResource;
 import belt.model.NodeDescription;
@@ -182,6 +183,7 @@ public final class NodeDescriber {
 
     private List<String> features() {
         var features = new ArrayList<>(onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS);
+        features.addAll(ContainerFeatures.CURRENT.supported());
         if (engine != null) {
             features.add(NodeDescription.IMAGES);
         }

@@ -73,68 +73,21 @@ public final class Specs {
 
     public static ContainerSpec container(
             String image, List<String> command, List<String> args, List<String> env) {
-        return new ContainerSpec(
-                image,
-                Map.of("tier", "front"),
-                command,
-                args,
-                "",
-                env,
-                "",
-                "",
-                List.of(),
-                false,
-                false,
-                false,
-                "",
-                Duration.ofSeconds(1),
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                ContainerSpec.Dns.NONE,
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "",
-                0);
+        return ContainerSpec.builder()
+                .image(image)
+                .labels(Map.of("tier", "front"))
+                .command(command)
+                .args(args)
+                .env(env)
+                .stopGracePeriod(Duration.ofSeconds(1))
+                .build();
     }
 
     public static ServiceSpec withHealth(ServiceSpec service, Healthcheck check) {
         ContainerSpec spec = service.task().container();
         return service(
                 service.task().runtime(),
-                new ContainerSpec(
-                        spec.image(),
-                        spec.labels(),
-                        spec.command(),
-                        spec.args(),
-                        spec.hostname(),
-                        spec.env(),
-                        spec.dir(),
-                        spec.user(),
-                        spec.groups(),
-                        spec.tty(),
-                        spec.openStdin(),
-                        spec.readOnly(),
-                        spec.stopSignal(),
-                        spec.stopGracePeriod(),
-                        spec.init(),
-                        spec.hosts(),
-                        spec.mounts(),
-                        spec.secrets(),
-                        spec.configs(),
-                        check,
-                        spec.dns(),
-                        spec.sysctls(),
-                        spec.capabilityAdd(),
-                        spec.capabilityDrop(),
-                        spec.ulimits(),
-                        spec.isolation(),
-                        spec.oomScoreAdj()),
+                spec.change().healthcheck(check).build(),
                 service.task().limits());
     }
 
@@ -152,34 +105,7 @@ public final class Specs {
     }
 
     public static ContainerSpec withUser(ContainerSpec spec, String user) {
-        return new ContainerSpec(
-                spec.image(),
-                spec.labels(),
-                spec.command(),
-                spec.args(),
-                spec.hostname(),
-                spec.env(),
-                spec.dir(),
-                user,
-                spec.groups(),
-                spec.tty(),
-                spec.openStdin(),
-                spec.readOnly(),
-                spec.stopSignal(),
-                spec.stopGracePeriod(),
-                spec.init(),
-                spec.hosts(),
-                spec.mounts(),
-                spec.secrets(),
-                spec.configs(),
-                spec.healthcheck(),
-                spec.dns(),
-                spec.sysctls(),
-                spec.capabilityAdd(),
-                spec.capabilityDrop(),
-                spec.ulimits(),
-                spec.isolation(),
-                spec.oomScoreAdj());
+        return spec.change().user(user).build();
     }
 
     public static ServiceSpec service(

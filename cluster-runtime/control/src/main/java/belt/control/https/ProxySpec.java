@@ -114,34 +114,14 @@ final class ProxySpec {
             String thumbprint,
             List<FileReference> secrets,
             List<FileReference> configs) {
-        return new ContainerSpec(
-                "",
-                Map.of(ContainerSpec.AWAIT_PORT, "80", THUMBPRINT, thumbprint),
-                List.of("sh", "-c", script),
-                List.of(),
-                "",
-                List.of(),
-                "",
-                "",
-                List.of(),
-                false,
-                false,
-                false,
-                "SIGUSR1",
-                GRACE,
-                null,
-                List.of(),
-                List.of(),
-                secrets,
-                configs,
-                null,
-                ContainerSpec.Dns.NONE,
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "",
-                0);
+        return ContainerSpec.builder()
+                .labels(Map.of(ContainerSpec.AWAIT_PORT, "80", THUMBPRINT, thumbprint))
+                .command(List.of("sh", "-c", script))
+                .stopSignal("SIGUSR1")
+                .stopGracePeriod(GRACE)
+                .secrets(secrets)
+                .configs(configs)
+                .build();
     }
 
     /// The nodes with the label; without any, all nodes of a small cluster and the managers of a large one. An older beltd would send

@@ -22,7 +22,6 @@ import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.pki.storage.DataKey;
 import belt.store.NetworkUse;
-import belt.store.SpecNetworks;
 import belt.store.View;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,18 +41,13 @@ public final class RouteChecks {
         List<Route> routes;
         Acme acme;
         try {
+            spec.checkRoutes();
             routes = Route.of(spec.labels());
             acme = Acme.of(spec.labels());
         } catch (IllegalArgumentException e) {
             throw wrong(spec, String.valueOf(e.getMessage()));
         }
-        if (spec.mode().isJob()
-                || !SpecNetworks.hasVirtualAddress(spec)
-                || !SpecNetworks.usesCluster(spec)) {
-            throw wrong(
-                    spec,
-                    "a route needs a service that is no job, has the endpoint mode vip and is on a network of the cluster");
-        }
+
         for (Node node : view.managers()) {
             if (!node.description().knowsHttps()) {
                 throw SwarmTexts.managerTooOld("route", "routes", node);

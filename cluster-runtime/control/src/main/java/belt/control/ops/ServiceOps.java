@@ -3,7 +3,9 @@ package belt.control.ops;
 import belt.control.orchestrator.SpecRules;
 import belt.control.update.UpdateTexts;
 import belt.core.RandomId;
+import belt.model.ContainerFeatures;
 import belt.model.Meta;
+import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -243,6 +245,13 @@ public final class ServiceOps {
         FileReferences.check(view, spec);
         NetworkReferences.check(view, id, spec);
         RouteChecks.check(view, id, spec);
+        for (String feature : ContainerFeatures.CURRENT.requiredBy(spec.container())) {
+            for (Node manager : view.managers()) {
+                if (!manager.description().features().contains(feature)) {
+                    throw SwarmTexts.managerTooOld("service", "the setting " + feature, manager);
+                }
+            }
+        }
         if (spec.hasClaims()) {
             ClaimOps.requireManagers(view);
         }

@@ -4,6 +4,7 @@ import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.core.BeltException;
 import belt.model.Cluster;
+import belt.model.ContainerFeatures;
 import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
@@ -148,6 +149,11 @@ public final class Roles implements AutoCloseable {
         }
         if (!node.knowsVolumes() && view.usesResources()) {
             return tooOld(node, "volume identities");
+        }
+        if (!view.services().stream()
+                .map(service -> ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
+                .allMatch(node.features()::containsAll)) {
+            return tooOld(node, "container settings");
         }
         if (cluster == null) {
             return Optional.empty();

@@ -21,6 +21,7 @@ final class Eligibility {
     /// @param files whether it has secrets or configs
     /// @param networks whether it is on networks of the cluster, or has privileges: both need the same version of beltd
     /// @param encrypted whether one of these networks is encrypted
+    /// @param features see {@link belt.model.ContainerFeatures}
     record Key(
             List<Constraint> constraints,
             List<Platform> platforms,
@@ -28,7 +29,8 @@ final class Eligibility {
             List<Plugin> plugins,
             boolean files,
             boolean networks,
-            boolean encrypted) {}
+            boolean encrypted,
+            List<String> features) {}
 
     /// The sets of all specs.
     static final class Sets {
@@ -96,6 +98,10 @@ final class Eligibility {
 
     boolean networks(Node node) {
         return !key.networks() || node.description().knowsNetworks();
+    }
+
+    boolean features(Node node) {
+        return node.description().features().containsAll(key.features());
     }
 
     boolean encryption(Node node) {

@@ -20,6 +20,8 @@ enum Filter {
     FILES("beltd too old for secrets and configs on %s", Eligibility::files),
     /// Not in Swarm: a node of an older build would run the task without them.
     NETWORKS("beltd too old for networks and privileges on %s", Eligibility::networks),
+    /// Not in Swarm: an older node would run the task without these settings.
+    SETTINGS("beltd too old for the container's settings on %s", Eligibility::features),
     /// Not in Swarm: a node of an older build would send the traffic in the clear.
     ENCRYPTION("beltd too old for encrypted networks on %s", Eligibility::encryption),
     /// Not in Swarm, where the engine encrypts.

@@ -1,6 +1,7 @@
 package belt.control.scheduler;
 
 import belt.control.constraint.Constraints;
+import belt.model.ContainerFeatures;
 import belt.model.EndpointSpec;
 import belt.model.EngineDescription.Plugin;
 import belt.model.GenericResource;
@@ -95,7 +96,8 @@ final class Need {
                                 task.container().files().findAny().isPresent(),
                                 SpecNetworks.usesCluster(spec)
                                         || !task.container().privileges().equals(Privileges.NONE),
-                                encrypted));
+                                encrypted,
+                                ContainerFeatures.CURRENT.requiredBy(task.container())));
         networked = SpecNetworks.usesCluster(spec) || SpecNetworks.usesIngress(spec);
         withVolumes = TaskVolume.anyIn(spec) ? spec : null;
         this.counts = counts;

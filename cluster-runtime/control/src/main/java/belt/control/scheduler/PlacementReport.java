@@ -138,7 +138,7 @@ public final class PlacementReport {
                     plain(
                             "the limit of " + need.maxReplicas + " for each node is reached",
                             "allow " + (need.counts.of(index) + 1) + " tasks on a node");
-            case PLUGINS, LIVE_ENGINE, ENGINE, FILES, NETWORKS, ENCRYPTION, WIREGUARD ->
+            case PLUGINS, LIVE_ENGINE, ENGINE, FILES, NETWORKS, SETTINGS, ENCRYPTION, WIREGUARD ->
                     plain(filter.explain(1).replace(" on 1 node", ""), "");
         };
     }

@@ -12,6 +12,7 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
 import belt.model.ClusterRestore;
+import belt.model.ContainerFeatures;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -21,6 +22,7 @@ import belt.spec.ApiError;
 import belt.spec.ServiceDefaults;
 import belt.spec.check.ServiceCheck;
 import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
 import belt.spec.json.ServiceSpecJson;
 import belt.spec.json.Words;
 import belt.store.View;
@@ -49,7 +51,24 @@ public final class ServicesApi {
                 .on(Permission.DEPLOY, "POST", "/services/create", gate.onLeader(this::create))
                 .on(Permission.READ, "GET", "/services/{id}", gate.onLeader(this::inspect))
                 .on(Permission.DEPLOY, "POST", "/services/{id}/update", gate.onLeader(this::update))
-                .on(Permission.DEPLOY, "DELETE", "/services/{id}", gate.onLeader(this::remove));
+                .on(Permission.DEPLOY, "DELETE", "/services/{id}", gate.onLeader(this::remove))
+                .on(
+                        Permission.READ,
+                        "GET",
+                        "/belt/v1/container-features",
+                        gate.onLeader((exchange, _, _) -> features(exchange)));
+    }
+
+    /// Unknown members of a request are ignored, as in Docker, so a newer client asks before it sends one.
+    private static void features(Exchange exchange) {
+        exchange.json(
+                200,
+                json ->
+                        json.object(o ->
+                                o.array(
+                                        "Features",
+                                        ContainerFeatures.CURRENT.supported(),
+                                        JsonWriter::value)));
     }
 
     private record Row(Service service, ServiceJson.@Nullable Counts counts) {}

@@ -1,0 +1,52 @@
+package belt.model;
+
+import belt.core.BeltException;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The components of {@link ContainerSpec} that older daemons would skip when they decode it. Each is a feature that
+/// nodes report, named `container.COMPONENT`, so a new component needs no version check of its own.
+public final class ContainerFeatures {
+    /// All components after `privileges`, which is the last one that daemons support without reporting it.
+    public static final ContainerFeatures CURRENT = new ContainerFeatures("privileges");
+
+    private final List<RecordComponent> components;
+    private final ContainerSpec unset = ContainerSpec.builder().build();
+
+    ContainerFeatures(String lastUnreported) {
+        components =
+                Arrays.stream(ContainerSpec.class.getRecordComponents())
+                        .dropWhile(component -> !component.getName().equals(lastUnreported))
+                        .skip(1)
+                        .toList();
+    }
+
+    /// The features of this version.
+    public List<String> supported() {
+        return components.stream().map(ContainerFeatures::name).toList();
+    }
+
+    /// The features that a manager needs to store this spec, and a node needs to run it.
+    public List<String> requiredBy(ContainerSpec spec) {
+        return components.stream()
+                .filter(component ->
+                        !Objects.equals(value(component, spec), value(component, unset)))
+                .map(ContainerFeatures::name)
+                .toList();
+    }
+
+    private static String name(RecordComponent component) {
+        return "container." + component.getName();
+    }
+
+    private static @Nullable Object value(RecordComponent component, ContainerSpec spec) {
+        try {
+            return component.getAccessor().invoke(spec);
+        } catch (ReflectiveOperationException e) {
+            throw new BeltException.Bug("cannot read " + component, e);
+        }
+    }
+}
