@@ -4,8 +4,7 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.VolumeState;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -76,8 +75,8 @@ public record Comparison(
         every.addAll(
                 0,
                 new UnfinishedOrders(
-                                new CreationOperations(clusterContext, Progress.NONE),
-                                new MachineOperations(clusterContext, Progress.NONE))
+                                new MachinesWiring(clusterContext).creations(Progress.NONE),
+                                new MachinesWiring(clusterContext).creator(Progress.NONE))
                         .cancellations(file, currentState, steps));
         if (whole) {
             every.addAll(GroupsPart.steps(file, all, clusterContext));

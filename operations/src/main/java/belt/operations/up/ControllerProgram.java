@@ -7,7 +7,7 @@ import belt.core.tar.TarOutput;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.membership.join.JoinUserData;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.Machine;
@@ -45,7 +45,7 @@ final class ControllerProgram {
     /// Reads all its files.
     ControllerProgram(ClusterContext context) {
         this.context = context;
-        this.bundles = new JoinUserData(context, Progress.NONE).bundles();
+        this.bundles = new MembershipWiring(context).joinUserData(Progress.NONE).bundles();
         this.sha256 = write(OutputStream.nullOutputStream());
     }
 

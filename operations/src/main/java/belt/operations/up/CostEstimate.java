@@ -1,7 +1,7 @@
 package belt.operations.up;
 
 import belt.operations.machines.machine.Cost;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /// Prices the new machines of a plan. Their providers also validate each order; nothing is created.
-public record CostEstimate(MachineOperations creator, Environment environment, Reporter out) {
+public record CostEstimate(MachineCreator creator, Environment environment, Reporter out) {
     public Cost of(List<UpStep> steps) throws InterruptedException {
         Cost sum = Cost.NONE;
         var notes = new LinkedHashSet<String>();

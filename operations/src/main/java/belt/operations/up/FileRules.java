@@ -5,10 +5,9 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.firewall.KeptRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
-import belt.operations.machines.firewall.SiteRules;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
@@ -43,7 +42,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
         var all = new ArrayList<UpStep>();
-        new SiteRules(clusterContext)
+        new MachinesWiring(clusterContext)
+                .siteRules()
                 .plan(currentState.nodes().keySet(), managers)
                 .forEach(change -> all.add(new UpStep.SetSiteRules(change, managers)));
         all.addAll(steps);
@@ -61,7 +61,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// Announces the rules between sites, which are known only once the managers have their addresses.
     private List<UpStep> newSites(List<UpStep> steps) throws InterruptedException {
-        var kept = new KeptRules(clusterContext);
+        var kept = new MachinesWiring(clusterContext).keptRules();
         List<String> without =
                 providers().stream()
                         .filter(this::hasMachines)
@@ -87,16 +87,16 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
     }
 
     void apply(RuleChange change) throws InterruptedException {
-        new KeptRules(clusterContext).apply(change);
+        new MachinesWiring(clusterContext).keptRules().apply(change);
     }
 
     void applyToSites(RuleChange change, Set<String> managers) throws InterruptedException {
         apply(change);
-        new SiteRules(clusterContext).remember(managers);
+        new MachinesWiring(clusterContext).siteRules().remember(managers);
     }
 
     void followSites() throws InterruptedException {
-        new SiteRules(clusterContext).follow();
+        new MachinesWiring(clusterContext).siteRules().follow();
     }
 
     /// Opens the ports that the cluster has chosen, once the services exist.
@@ -107,7 +107,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
     void openChosenPorts(String provider, Map<String, List<PublishedPort>> live)
             throws InterruptedException {
         RuleChange change =
-                new KeptRules(clusterContext)
+                new MachinesWiring(clusterContext)
+                        .keptRules()
                         .set(provider, Purpose.PUBLISHED, wanted(provider, live));
         if (!change.isEmpty()) {
             clusterContext.out().say(change.planned().line());
@@ -116,7 +117,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// Updates the folder's record where a firewall already has the right rules, so that new regions get them too. Changes no firewall.
     void recordExisting() throws InterruptedException {
-        var kept = new KeptRules(clusterContext);
+        var kept = new MachinesWiring(clusterContext).keptRules();
         Map<String, List<PublishedPort>> live = live(new AccessWiring(clusterContext).apis());
         for (String provider : providers()) {
             List<FirewallRule> wanted = wanted(provider, live);
@@ -133,7 +134,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         List<String> unchosen = unchosen(live);
         for (String provider : providers()) {
             RuleChange change =
-                    new KeptRules(clusterContext)
+                    new MachinesWiring(clusterContext)
+                            .keptRules()
                             .plan(provider, Purpose.PUBLISHED, wanted(provider, live));
             if (!change.isEmpty()) {
                 steps.add(new UpStep.SetPorts(change));
@@ -165,7 +167,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// Also those whose machines the file does not name: the mesh answers on every node.
     private Set<String> providers() {
-        var kept = new KeptRules(clusterContext);
+        var kept = new MachinesWiring(clusterContext).keptRules();
         var providers = new TreeSet<>(kept.providers());
         file.machines().stream()
                 .map(ClusterFile.Machines::provider)

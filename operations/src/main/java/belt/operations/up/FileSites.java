@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.SiteSurvey;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -41,7 +42,7 @@ public final class FileSites {
                 || isOneSite(file, currentState)) {
             return;
         }
-        SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(members);
+        SiteSurvey survey = new MembershipWiring(clusterContext).siteSurvey().withMembers(members);
         for (ClusterFile.Machines group : file.machines()) {
             var made = new ArrayList<Machine>();
             for (String name : group.names()) {

@@ -5,7 +5,8 @@ import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineCreator;
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.rolling.RollingNodeUpdate;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -18,16 +19,15 @@ import java.util.List;
 /// Creates, starts and updates the machines of a cluster file.
 public record MachineChanges(
         Inventory inventory,
-        MachineOperations creator,
+        MachineCreator creator,
         CreationOperations creations,
-        MachineOperations power,
+        MachinePower power,
         NodeProvisioning provisioning,
         RollingNodeUpdate updates,
         Progress progress) {
-    static MachineOperations.MachineRequest request(
-            ClusterFile.Machines group, List<String> names) {
+    static MachineCreator.MachineRequest request(ClusterFile.Machines group, List<String> names) {
         // the addresses of own servers are listed by their position in the whole group
-        return new MachineOperations.MachineRequest(
+        return new MachineCreator.MachineRequest(
                 Nodes.isExternal(group.provider()) ? group.names() : names,
                 group.size(),
                 group.region(),

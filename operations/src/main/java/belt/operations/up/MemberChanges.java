@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.join.Joiner;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
@@ -25,7 +25,7 @@ public record MemberChanges(
     /// Creates a cluster on a machine; harmless if it leads one already.
     void init(String name, PoolRequest pool) throws InterruptedException {
         Machine first = cluster.inventory().require(name);
-        Joiner.init(clusterContext, first, pool, _ -> PoolCheck.REMEDY);
+        new MembershipWiring(clusterContext).clusterInit().init(first, pool, _ -> PoolCheck.REMEDY);
         markRole(name, true);
         cluster.activate(name);
         progress.note("cluster " + cluster.name() + " begins on " + name);
@@ -36,7 +36,9 @@ public record MemberChanges(
         machines.forEach(machine -> progress.state(machine.name(), "joining"));
         Machine manager = apis.manager().machine();
         OutcomeSummary.require(
-                Joiner.join(clusterContext, manager, machines, asManagers, progress),
+                new MembershipWiring(clusterContext)
+                        .joiner()
+                        .join(manager, machines, asManagers, progress),
                 "did not join");
         if (asManagers) {
             for (Machine machine : machines) {

@@ -4,7 +4,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
-import belt.operations.membership.join.ClusterPool;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.PoolChoice;
 import belt.operations.membership.join.UsedRange;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -39,7 +39,8 @@ final class PoolCheck {
             var used = new ArrayList<>(UsedRange.of(PlannedSites.of(steps, clusterContext)));
             used.addAll(seen);
             used.addAll(
-                    new ClusterPool(clusterContext)
+                    new MembershipWiring(clusterContext)
+                            .clusterPool()
                             .addresses(clusterContext.cluster().inventory().machines()));
             new PoolChoice(List.of(), used).choose(file.pool(), _ -> REMEDY);
         }
@@ -65,7 +66,7 @@ final class PoolCheck {
         if (used.isEmpty() && file.pool().equals(PoolRequest.NONE)) {
             return;
         }
-        var pool = new ClusterPool(clusterContext);
+        var pool = new MembershipWiring(clusterContext).clusterPool();
         ClusterClient manager = apis.manager().client();
         pool.requireSame(manager, file.pool());
         pool.warn(manager, used);

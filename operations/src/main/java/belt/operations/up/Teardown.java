@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.core.StopRequest;
 import belt.operations.Progress;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineRemover;
 import belt.operations.membership.member.NodeCleanup;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.ClusterState;
@@ -15,7 +15,7 @@ public record Teardown(
         Workspace workspace,
         ClusterState cluster,
         NodeCleanup cleanup,
-        MachineOperations remover,
+        MachineRemover remover,
         StopRequest stop,
         Progress progress) {
     void remove(List<String> names) throws InterruptedException {

@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.machine.MachineOrder;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.MachineListing;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Finds orders in the journal that would buy other machines than the file describes.
-record UnfinishedOrders(CreationOperations creations, MachineOperations creator) {
+record UnfinishedOrders(CreationOperations creations, MachineCreator creator) {
     /// Whether an interrupted create on this host left it behind. A cloud's new machine is bought, and starts by itself.
     static boolean isHalfMade(Machine machine) {
         return machine.state() == MachineState.NEW && MachineListing.isInstant(machine.provider());

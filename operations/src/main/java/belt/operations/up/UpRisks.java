@@ -11,7 +11,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.membership.member.Outage;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         }
         Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
         return new UpRisks(
-                new Outage(clusterContext, managers, removed).ofRemoval(),
+                new MembershipWiring(clusterContext).outage(managers, removed).ofRemoval(),
                 managers.lossWithout(removed));
     }
 

@@ -5,14 +5,8 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.data.volume.ClaimReassigner;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.node.NodeProvisioning;
-import belt.operations.membership.join.JoinUserData;
-import belt.operations.membership.member.Evacuation;
-import belt.operations.membership.member.NodeChanges;
-import belt.operations.membership.member.NodeCleanup;
-import belt.operations.membership.rolling.RollingNodeUpdate;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -29,15 +23,17 @@ public final class UpWiring {
 
     public CostEstimate costEstimate(Progress progress) {
         return new CostEstimate(
-                new MachineOperations(context, progress), context.environment(), context.out());
+                new MachinesWiring(context).creator(progress),
+                context.environment(),
+                context.out());
     }
 
     public Teardown teardown(Progress progress) {
         return new Teardown(
                 context.workspace(),
                 context.cluster(),
-                new NodeCleanup(context, progress),
-                new MachineOperations(context, progress),
+                new MembershipWiring(context).nodeCleanup(progress),
+                new MachinesWiring(context).remover(progress),
                 context.interrupts(),
                 progress);
     }
@@ -62,19 +58,20 @@ public final class UpWiring {
             ClusterFile file, ComposePart compose, String again, Progress progress) {
         Apis apis = new AccessWiring(context).apis();
         Inventory inventory = context.cluster().inventory();
-        var nodes = new NodeChanges(context, apis);
+        var nodes = new MembershipWiring(context).nodeChanges();
         return new UpTarget(
                 new MachineChanges(
                         inventory,
-                        new MachineOperations(context, progress),
-                        new CreationOperations(context, progress),
-                        new MachineOperations(context, progress),
-                        new NodeProvisioning(context, progress),
-                        new RollingNodeUpdate(context, progress),
+                        new MachinesWiring(context).creator(progress),
+                        new MachinesWiring(context).creations(progress),
+                        new MachinesWiring(context).power(progress),
+                        new MachinesWiring(context).provisioning(progress),
+                        new MembershipWiring(context).rollingNodeUpdate(progress),
                         progress),
                 new ProvisioningBatch(
                         inventory,
-                        new NodeProvisioning(context, progress)
+                        new MachinesWiring(context)
+                                .provisioning(progress)
                                 .withRunningServers()
                                 .withHello(compose.runsHello()),
                         progress,
@@ -86,7 +83,7 @@ public final class UpWiring {
                         context.cluster(),
                         apis,
                         nodes,
-                        new Evacuation(context, apis),
+                        new MembershipWiring(context).evacuation(),
                         progress),
                 new ClusterChanges(apis),
                 new StackRun(context, apis),
@@ -94,7 +91,7 @@ public final class UpWiring {
                 new GroupSetup(
                         inventory,
                         apis,
-                        new JoinUserData(context, progress),
+                        new MembershipWiring(context).joinUserData(progress),
                         rules -> new ControllerService(context, rules),
                         nodes,
                         progress));

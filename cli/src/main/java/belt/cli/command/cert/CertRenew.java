@@ -9,7 +9,7 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.certificate.CertificateStatus;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -65,7 +65,8 @@ final class CertRenew implements Command {
                         }
                         progress.expect(due.size());
                         OutcomeSummary.require(
-                                new NodeProvisioning(clusterContext, progress)
+                                new MachinesWiring(clusterContext)
+                                        .provisioning(progress)
                                         .withFreshCertificates()
                                         .provision(due),
                                 "got no new certificate");

@@ -9,7 +9,7 @@ import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
-import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.up.autoscale.GroupController;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -58,7 +58,9 @@ final class Autoscale implements Command {
                         ProviderType provider =
                                 Providers.require(
                                         group.machines().provider(), call.io().environment());
-                        HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
+                        new MachinesWiring(call.invocation())
+                                .hostSetup()
+                                .requireNoBlocker(provider);
                         call.out()
                                 .say(
                                         "keeping "

@@ -10,8 +10,7 @@ import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -73,7 +72,7 @@ final class ClusterRm implements Command {
                             "cluster " + name + " has " + Words.count(machines.size(), "machine"))
                     .withRemedy("belt rm @all -c " + name);
         }
-        if (!new CreationOperations(clusterContext, Progress.NONE).open().isEmpty()) {
+        if (!new MachinesWiring(clusterContext).creations(Progress.NONE).open().isEmpty()) {
             throw new BeltException.Refused(
                             StateProblem.CLUSTER_IN_USE,
                             "a create in cluster "
@@ -94,7 +93,9 @@ final class ClusterRm implements Command {
                                         .entries()
                                         .isEmpty();
                         List<String> silent =
-                                new MachineOperations(clusterContext, progress).forgetCluster();
+                                new MachinesWiring(clusterContext)
+                                        .remover(progress)
+                                        .forgetCluster();
                         if (used && !silent.isEmpty() && !call.has(force)) {
                             throw new BeltException.Unreachable(
                                             StateProblem.CLUSTER_IN_USE,

@@ -22,16 +22,13 @@ import belt.operations.machines.machine.AfterCreation;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.MachineOrder;
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.machine.OnFailure;
-import belt.operations.machines.machine.OperatorAddress;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.membership.join.Finishes;
-import belt.operations.membership.join.JoinFinish;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.JoinRole;
-import belt.operations.membership.join.JoinUserData;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.plan.PlannedChange;
@@ -121,7 +118,8 @@ final class Create implements Command {
     private void plan(Call call, ClusterContext clusterContext, ProviderType type)
             throws InterruptedException {
         MachineOrder machineOrder =
-                new OperatorAddress(clusterContext)
+                new MachinesWiring(clusterContext)
+                        .operatorAddress()
                         .guarded(
                                 type,
                                 desired.machineOrder(call, clusterContext, call.has(bare)),
@@ -143,8 +141,8 @@ final class Create implements Command {
             AfterCreation.Policy policy)
             throws InterruptedException {
         HostRequirements needs = HostRequirements.of(type);
-        needs.requireNoBlocker(call.invocation(), type);
-        needs.ensurePackages(call.invocation());
+        new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(type);
+        new MachinesWiring(call.invocation()).hostSetup().ensurePackages(needs);
         List<String> names = make(call, clusterContext, type, policy);
         List<Machine> made =
                 clusterContext.cluster().inventory().machines().stream()
@@ -186,8 +184,7 @@ final class Create implements Command {
         MachineSize wanted = provider.size(machineOrder.request().spec().size());
         var bySize = new TreeMap<String, List<String>>();
         for (Machine machine : provider.list(Selection.cluster())) {
-            if (plan.existing().contains(machine.name())
-                    && !MachineOperations.has(machine, wanted)) {
+            if (plan.existing().contains(machine.name()) && !MachinePower.has(machine, wanted)) {
                 bySize.computeIfAbsent(machine.size(), _ -> new ArrayList<>()).add(machine.name());
             }
         }
@@ -249,22 +246,25 @@ final class Create implements Command {
                 .continuedBy("belt resume")
                 .get(() -> {
                     try (Progress progress = call.progress("create")) {
-                        var finishes = new Finishes(clusterContext, progress);
+                        var finishes = new MembershipWiring(clusterContext).finishes(progress);
                         Finish finish =
                                 call.find(join)
                                         .<Finish>map(role ->
-                                                new JoinFinish(clusterContext, progress, role))
+                                                new MembershipWiring(clusterContext)
+                                                        .joinFinish(progress, role))
                                         .orElseGet(() -> finishes.of(call.has(bare)));
                         MachineOrder wanted =
                                 machineOrder(call, clusterContext, type, progress)
                                         .finishedBy(finish);
                         MachineOrder machineOrder =
-                                new OperatorAddress(clusterContext).guarded(type, wanted, true);
+                                new MachinesWiring(clusterContext)
+                                        .operatorAddress()
+                                        .guarded(type, wanted, true);
                         List<String> names = machineOrder.request().names();
                         progress.expect(names.size());
                         var creations =
-                                new CreationOperations(
-                                        clusterContext, progress, finishes::firstBoot);
+                                new MachinesWiring(clusterContext)
+                                        .creations(progress, finishes::firstBoot);
                         List<Creation> earlier = creations.finishFor(machineOrder);
                         try (MachineProvider provider =
                                 clusterContext
@@ -280,7 +280,7 @@ final class Create implements Command {
                             if (plan.count() > 0) {
                                 Cost.of(plan)
                                         .agree(
-                                                call.invocation(),
+                                                call.prompt(),
                                                 call.find(budget).orElse(null),
                                                 "Make "
                                                         + Words.count(plan.count(), "machine")
@@ -293,7 +293,8 @@ final class Create implements Command {
                             }
                             CreationOperations.Made made =
                                     creations.make(machineOrder, provider, plan, earlier);
-                            new AfterCreation(call.invocation(), clusterContext, progress)
+                            new MachinesWiring(clusterContext)
+                                    .afterCreation(progress)
                                     .go(made, policy, finish);
                         }
                         return names;
@@ -324,7 +325,8 @@ final class Create implements Command {
                             clusterContext.providers().userData(type, machineOrder.options()));
         }
         MachineSpec spec =
-                new JoinUserData(clusterContext, progress)
+                new MembershipWiring(clusterContext)
+                        .joinUserData(progress)
                         .of(
                                 request.withSpec(asked),
                                 type,

@@ -12,9 +12,9 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.FirewallChange;
-import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.machine.AddressRange;
 import belt.operations.machines.machine.OperatorAddress;
 import belt.operations.workspace.WorkspaceWiring;
@@ -95,14 +95,14 @@ final class Firewall implements Command {
                 List<String> ranges = ranges(call, clusterContext, type, types.size() > 1);
                 providers.add(clusterContext.providers().open(type.name()));
                 var firewall =
-                        new ClusterFirewall(
-                                clusterContext,
-                                providers.getLast(),
-                                ranges,
-                                call.values().given(publish)
-                                        ? Optional.of(ports)
-                                        : Optional.empty(),
-                                nodes);
+                        new MachinesWiring(clusterContext)
+                                .firewall(
+                                        providers.getLast(),
+                                        ranges,
+                                        call.values().given(publish)
+                                                ? Optional.of(ports)
+                                                : Optional.empty(),
+                                        nodes);
                 parts.add(new Part(type, ranges, firewall, firewall.plan()));
             }
             call.out().list(view(parts.size() > 1), parts.stream().flatMap(Part::rows).toList());
@@ -160,7 +160,9 @@ final class Firewall implements Command {
     /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
     private void refreshAddresses(Call call, ClusterContext clusterContext)
             throws InterruptedException {
-        if (apply && call.access().writes() && new SiteRules(clusterContext).exist()) {
+        if (apply
+                && call.access().writes()
+                && new MachinesWiring(clusterContext).siteRules().exist()) {
             LockedRun.toPlan(call, clusterContext, "firewall apply")
                     .run(() -> new WorkspaceWiring(clusterContext).listing().refreshed(true));
         }
@@ -171,7 +173,10 @@ final class Firewall implements Command {
             throws InterruptedException {
         if (call.values().given(adminCidr)) {
             LockedRun.of(call, clusterContext, "firewall apply")
-                    .run(() -> new OperatorAddress(clusterContext).remember(type, ranges));
+                    .run(() ->
+                            new MachinesWiring(clusterContext)
+                                    .operatorAddress()
+                                    .remember(type, ranges));
         }
     }
 
@@ -202,7 +207,8 @@ final class Firewall implements Command {
             return call.get(adminCidr).stream().map(AddressRange::written).toList();
         }
         OperatorAddress.Seen seen =
-                new OperatorAddress(clusterContext)
+                new MachinesWiring(clusterContext)
+                        .operatorAddress()
                         .find(type, clusterContext.providers().options(type.name()));
         if (seen.ranges().isEmpty()) {
             throw new BeltException.InvalidInput(

@@ -11,10 +11,9 @@ import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -145,7 +144,7 @@ final class Gc implements Command {
     private static Map<String, Instant> expired(ClusterContext clusterContext, Instant now) {
         var expired = new HashMap<String, Instant>();
         var progress = Progress.NONE;
-        for (Creation creation : new CreationOperations(clusterContext, progress).open()) {
+        for (Creation creation : new MachinesWiring(clusterContext).creations(progress).open()) {
             for (Item item : creation.items()) {
                 Instant until = item.keptUntil();
                 if (until != null && until.isBefore(now)) {
@@ -167,8 +166,8 @@ final class Gc implements Command {
                     .machines()
                     .forEach(machine -> known.add(machine.provider() + " " + machine.id()));
             var creations =
-                    new CreationOperations(
-                            ClusterContext.of(call.invocation(), cluster), Progress.NONE);
+                    new MachinesWiring(ClusterContext.of(call.invocation(), cluster))
+                            .creations(Progress.NONE);
             creations.open().stream().map(Creation::batchIds).forEach(underWay::addAll);
         }
     }
@@ -198,7 +197,9 @@ final class Gc implements Command {
                         }
                         if (!known.isEmpty()) {
                             outcomes.addAll(
-                                    new MachineOperations(clusterContext, progress).delete(known));
+                                    new MachinesWiring(clusterContext)
+                                            .remover(progress)
+                                            .delete(known));
                         }
                         OutcomeSummary.values(outcomes)
                                 .forEach(machine -> progress.done(machine.name(), "removed"));

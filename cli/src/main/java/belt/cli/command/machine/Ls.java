@@ -48,7 +48,9 @@ final class Ls implements Command {
             machines =
                     new AccessWiring(clusterContext).selection().among(call.arguments(), machines);
         }
-        MachinesInProgress machinesInProgress = MachinesInProgress.of(clusterContext);
+        MachinesInProgress machinesInProgress =
+                MachinesInProgress.of(
+                        clusterContext.cluster(), clusterContext.environment().clock());
         var rows = new ArrayList<>(machines);
         List<Journal.Broken> broken = look.broken();
         if (!call.out().structured() && call.arguments().isEmpty()) {

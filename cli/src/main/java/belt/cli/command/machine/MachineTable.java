@@ -3,7 +3,7 @@ package belt.cli.command.machine;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.operations.machines.creation.Item;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.membership.join.MachinesInProgress;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.state.ClusterState;
@@ -58,7 +58,7 @@ final class MachineTable {
     /// The state, with its reason where that is not obvious.
     private static String status(Machine machine, @Nullable Item item) {
         String why = machine.stateReason();
-        return MachineOperations.word(machine.state())
+        return MachinePower.word(machine.state())
                 + (why == null ? "" : " (" + why + ")")
                 + (item == null ? "" : ", " + MachinesInProgress.words(item));
     }
@@ -95,7 +95,7 @@ final class MachineTable {
             data.put("publicAddress", network.publicAddress());
         }
         data.put("ssh", Map.of("user", machine.ssh().user(), "port", machine.ssh().port()));
-        data.put("state", MachineOperations.word(machine.state()));
+        data.put("state", MachinePower.word(machine.state()));
         String why = machine.stateReason();
         if (why != null) {
             data.put("stateReason", why);

@@ -6,11 +6,11 @@ import belt.cli.term.Tint;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.Progress;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.CreationProblem;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.creation.Stage;
-import belt.operations.machines.machine.CreationOperations;
 import belt.operations.membership.join.MachinesInProgress;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.state.Journal;
@@ -33,7 +33,7 @@ record OpenCreations(List<Creation> creations, List<Journal.Broken> broken, Path
 
     static OpenCreations of(ClusterContext clusterContext) {
         Journal journal = clusterContext.cluster().journal(clusterContext.environment().clock());
-        var creations = new CreationOperations(clusterContext, Progress.NONE);
+        var creations = new MachinesWiring(clusterContext).creations(Progress.NONE);
         return new OpenCreations(creations.open(), journal.read().broken(), journal.file());
     }
 

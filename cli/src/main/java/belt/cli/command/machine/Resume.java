@@ -15,9 +15,7 @@ import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.machine.AfterCreation;
 import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.membership.join.Finishes;
-import belt.operations.membership.join.JoinFinish;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.membership.upgrade.InterruptedUpgrades;
@@ -145,12 +143,14 @@ final class Resume implements Command {
             throws InterruptedException {
         try (Progress progress = call.progress("resume")) {
             progress.expect(creation.request().names().size());
-            var finishes = new Finishes(clusterContext, progress);
+            var finishes = new MembershipWiring(clusterContext).finishes(progress);
             CreationOperations.Made made =
-                    new CreationOperations(clusterContext, progress, finishes::firstBoot)
+                    new MachinesWiring(clusterContext)
+                            .creations(progress, finishes::firstBoot)
                             .resume(creation);
             Finish finish = call.has(bare) ? finishes.of(true) : finishes.of(creation);
-            new AfterCreation(call.invocation(), clusterContext, progress)
+            new MachinesWiring(clusterContext)
+                    .afterCreation(progress)
                     .go(made, AfterCreation.Policy.KEEP, finish);
             List<Machine> machines = OutcomeSummary.values(made.outcomes());
             call.out().list(MachineTable.view(clusterContext.cluster()), machines);
@@ -173,10 +173,12 @@ final class Resume implements Command {
         try (Progress progress = call.progress("rollback")) {
             call.out().expectResults();
             Collection<Machine> gone =
-                    new CreationOperations(clusterContext, progress).rollback(creation);
-            JoinFinish.of(creation.beginning(), clusterContext, progress)
+                    new MachinesWiring(clusterContext).creations(progress).rollback(creation);
+            new MembershipWiring(clusterContext)
+                    .finishes(progress)
+                    .findJoin(creation.beginning())
                     .ifPresent(join -> join.revoke(creation.tokens()));
-            new MachineOperations(clusterContext, progress).forgetIfEmpty();
+            new MachinesWiring(clusterContext).remover(progress).forgetIfEmpty();
             gone.forEach(machine ->
                     call.out()
                             .result(

@@ -15,11 +15,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.membership.member.MemberRemoval;
-import belt.operations.membership.member.NodeCleanup;
-import belt.operations.membership.member.Outage;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineListing;
@@ -70,8 +66,9 @@ final class Rm implements Command {
                             .distinct()
                             .map(name -> Providers.require(name, call.io().environment()))
                             .forEach(type ->
-                                    HostRequirements.of(type)
-                                            .requireNoBlocker(call.invocation(), type));
+                                    new MachinesWiring(call.invocation())
+                                            .hostSetup()
+                                            .requireNoBlocker(type));
                     boolean whole = chosen.size() == all.size();
                     Removal removal = confirmed(call, clusterContext, chosen, look);
                     LockedRun.of(call, clusterContext, "rm")
@@ -84,12 +81,15 @@ final class Rm implements Command {
                                                     look.vanished().contains(machine.id()))
                                             .forEach(machine -> progress.note(vanished(machine)));
                                     var memberRemoval =
-                                            new MemberRemoval(
-                                                    clusterContext, progress, removal.nodes());
+                                            new MembershipWiring(clusterContext)
+                                                    .memberRemoval(progress, removal.nodes());
                                     memberRemoval.demote();
-                                    new NodeCleanup(clusterContext, progress).run(chosen);
+                                    new MembershipWiring(clusterContext)
+                                            .nodeCleanup(progress)
+                                            .run(chosen);
                                     List<Outcome<Machine>> outcomes =
-                                            new MachineOperations(clusterContext, progress)
+                                            new MachinesWiring(clusterContext)
+                                                    .remover(progress)
                                                     .delete(chosen);
                                     memberRemoval.forget(OutcomeSummary.values(outcomes));
                                     OutcomeSummary.values(outcomes)
@@ -108,7 +108,8 @@ final class Rm implements Command {
                                         removal.guard().reassignClaims();
                                     }
                                     if (whole) {
-                                        new MachineOperations(clusterContext, progress)
+                                        new MachinesWiring(clusterContext)
+                                                .remover(progress)
                                                 .forgetCluster();
                                     }
                                 }
@@ -137,7 +138,9 @@ final class Rm implements Command {
                 whole ? Managers.NONE : new MachinesWiring(call.invocation()).managerSearch().all();
         managers.toleranceAfter(names).ifPresent(call.out()::say);
         var guard =
-                new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval());
+                new RelocationGuard(
+                        call,
+                        new MembershipWiring(clusterContext).outage(managers, names).ofRemoval());
         guard.show();
         confirm(call, call.cluster().name(), chosen, whole);
         List<String> existing =

@@ -12,7 +12,7 @@ import belt.core.Deadline;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import belt.core.Words;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
@@ -71,7 +71,7 @@ final class Status implements Command {
                     OperateProblem.WAIT,
                     Words.count(there, "machine")
                             + (there == 1 ? " is " : " are ")
-                            + MachineOperations.word(wanted)
+                            + MachinePower.word(wanted)
                             + ", waited for "
                             + count);
         }
@@ -84,12 +84,11 @@ final class Status implements Command {
 
     private static MachineState state(String text) {
         for (MachineState state : MachineState.values()) {
-            if (MachineOperations.word(state).equals(text)) {
+            if (MachinePower.word(state).equals(text)) {
                 return state;
             }
         }
-        List<String> known =
-                Arrays.stream(MachineState.values()).map(MachineOperations::word).toList();
+        List<String> known = Arrays.stream(MachineState.values()).map(MachinePower::word).toList();
         String hint = Nearest.hint(text, known);
         throw new BeltException.InvalidInput(
                         RequestProblem.BAD_VALUE, "--wait: '" + text + "' is no state")
@@ -117,7 +116,7 @@ final class Status implements Command {
                             .sorted(NaturalOrder.INSTANCE)
                             .toList();
             if (!names.isEmpty()) {
-                rows.put(MachineOperations.word(state), names);
+                rows.put(MachinePower.word(state), names);
             }
         }
         call.out()

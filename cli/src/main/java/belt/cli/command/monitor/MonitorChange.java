@@ -7,7 +7,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.monitor.PushAddress;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
-import belt.operations.machines.firewall.KeptRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange.Action;
@@ -34,7 +34,9 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                 .showing(call.out()::announce)
                 .run(() -> {
                     // first: once the stack is gone, the command cannot be repeated
-                    var kept = new KeptRules(ClusterContext.of(call.invocation(), call.cluster()));
+                    var kept =
+                            new MachinesWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                                    .keptRules();
                     for (RuleChange change : rules) {
                         kept.apply(change);
                     }

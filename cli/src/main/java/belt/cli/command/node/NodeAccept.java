@@ -15,8 +15,7 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.firewall.ManagerRules;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineHostKeys;
@@ -176,10 +175,10 @@ final class NodeAccept implements Command {
         List<Machine> machines =
                 candidates.stream().flatMap(each -> each.machine().stream()).toList();
         progress.expect(machines.size());
-        new ManagerRules(clusterContext).add(machines, client);
+        new MachinesWiring(clusterContext).managerRules().add(machines, client);
         new MachineHostKeys(clusterContext.cluster()).pin(machines);
         OutcomeSummary.require(
-                new NodeProvisioning(clusterContext, progress).provision(machines),
+                new MachinesWiring(clusterContext).provisioning(progress).provision(machines),
                 "could not be made ready");
     }
 

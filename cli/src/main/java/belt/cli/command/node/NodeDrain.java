@@ -18,8 +18,7 @@ import belt.operations.applications.service.ServiceProblem;
 import belt.operations.data.volume.ClaimReassigner;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
-import belt.operations.membership.member.Evacuation;
-import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -77,8 +76,8 @@ final class NodeDrain implements Command {
                                             + NameRanges.of(names)
                                             + " run elsewhere");
                     try (var _ = call.interrupts().during(call.again())) {
-                        new OperationRecorder(
-                                        clusterContext, call.again(), call.interrupts()::cancelled)
+                        new MembershipWiring(clusterContext)
+                                .operationRecorder(call.again(), call.interrupts()::cancelled)
                                 .run(
                                         Progress.NONE,
                                         _ -> {
@@ -86,7 +85,9 @@ final class NodeDrain implements Command {
                                                             clusterContext,
                                                             () -> call.progress("node drain"))
                                                     .run(moves);
-                                            new Evacuation(clusterContext, apis).drain(nodes);
+                                            new MembershipWiring(clusterContext)
+                                                    .evacuation()
+                                                    .drain(nodes);
                                             new ClaimReassigner(clusterContext, apis)
                                                     .runAndWait(guard.relocation().reassignments());
                                         });

@@ -14,7 +14,9 @@ import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.VolumeMove;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.NodeReplacement;
+import belt.operations.membership.member.ReplacementChecks;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
@@ -59,13 +61,14 @@ final class NodeReplace implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, next.name() + " cannot replace itself");
         }
-        NodeReplacement.requireFree(clusterContext, old, next);
-        NodeReplacement.requireDaemon(clusterContext, next);
+        new MembershipWiring(clusterContext).replacementChecks().requireFree(old, next);
+        new MembershipWiring(clusterContext).replacementChecks().requireDaemon(next);
         var guard =
                 new RelocationGuard(
                         call,
-                        NodeReplacement.relocation(
-                                clusterContext, old, next, call.has(moveVolumes)));
+                        new MembershipWiring(clusterContext)
+                                .replacementChecks()
+                                .relocation(old, next, call.has(moveVolumes)));
         List<VolumeMove> moves =
                 !call.has(moveVolumes)
                         ? List.of()
@@ -81,7 +84,7 @@ final class NodeReplace implements Command {
         return Execution.of(call, changes)
                 .guarded(() -> {
                     guard.show();
-                    NodeReplacement.requireMovable(old, next, guard.relocation());
+                    ReplacementChecks.requireMovable(old, next, guard.relocation());
                     guard.ask();
                 })
                 .asking("Replace node " + old.hostname() + " by " + next.name() + "?")
@@ -92,7 +95,6 @@ final class NodeReplace implements Command {
                                 old.hostname(),
                                 next,
                                 each -> {
-                                    each.progress().expect(2);
                                     each.run(old, next, moves, guard.relocation());
                                 }));
     }
@@ -124,7 +126,8 @@ final class NodeReplace implements Command {
                         + " "
                         + next.name(),
                 "node replace",
-                progress -> work.run(new NodeReplacement(clusterContext, progress)));
+                progress ->
+                        work.run(new MembershipWiring(clusterContext).nodeReplacement(progress)));
         if (isFromFile(call, clusterContext)) {
             call.out()
                     .warn(

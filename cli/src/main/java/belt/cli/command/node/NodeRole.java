@@ -13,7 +13,7 @@ import belt.core.Words;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.machines.firewall.ManagerRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -90,7 +90,9 @@ final class NodeRole implements Command {
                             "Node " + name + " is already a " + Words.lower(role()) + ".");
             return;
         }
-        var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
+        var rules =
+                new MachinesWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                        .managerRules();
         if (up) {
             rules.add(name, client);
         }

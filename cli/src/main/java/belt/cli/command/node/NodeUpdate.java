@@ -18,7 +18,7 @@ import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.machines.firewall.ManagerRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.HashMap;
@@ -80,8 +80,10 @@ final class NodeUpdate implements Command {
                 .run(() -> {
                     for (NodeSummary node : nodes) {
                         var rules =
-                                new ManagerRules(
-                                        ClusterContext.of(call.invocation(), call.cluster()));
+                                new MachinesWiring(
+                                                ClusterContext.of(
+                                                        call.invocation(), call.cluster()))
+                                        .managerRules();
                         if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
                             rules.add(node.hostname(), manager.client());
                         }

@@ -15,9 +15,9 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.ClusterOperation.State;
-import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationProblem;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -55,8 +55,9 @@ record OpAttach(CommandRunner runner) implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Optional<ClusterOperation> create =
-                OpenCreates.find(
-                        ClusterContext.of(call.invocation(), call.cluster()), call.argument(0));
+                new MembershipWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                        .openCreates()
+                        .find(call.argument(0));
         if (create.isPresent()) {
             return resume(call, create.get()); // one that still runs holds the lock
         }

@@ -8,8 +8,8 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
-import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationProblem;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.membership.upgrade.InterruptedUpgrades;
@@ -35,7 +35,9 @@ final class OpCancel implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String id = call.argument(0);
-        if (OpenCreates.find(ClusterContext.of(call.invocation(), call.cluster()), id)
+        if (new MembershipWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                .openCreates()
+                .find(id)
                 .isPresent()) {
             throw new BeltException.Refused(
                             OperationProblem.NOT_CANCELLABLE,

@@ -7,8 +7,8 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.BeltException;
 import belt.core.Durations;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
-import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.time.Duration;
@@ -36,7 +36,9 @@ final class OpLs implements Command {
         Instant now = call.io().clock().instant();
         var all =
                 new ArrayList<>(
-                        OpenCreates.of(ClusterContext.of(call.invocation(), call.cluster())));
+                        new MembershipWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                                .openCreates()
+                                .list());
         try {
             all.addAll(new OperationRecords(call.apis()).list(now));
         } catch (BeltException.Unreachable

@@ -3,6 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.LockedRun;
 import belt.operations.Progress;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.workspace.cluster.ClusterContext;
 
@@ -22,14 +23,18 @@ public final class RecordedOperation {
             String name,
             OperationRecorder.Work work)
             throws InterruptedException {
-        var recorder = new OperationRecorder(clusterContext, again, call.interrupts()::cancelled);
+        var recorder =
+                new MembershipWiring(clusterContext)
+                        .operationRecorder(again, call.interrupts()::cancelled);
         runUnrecorded(call, clusterContext, again, name, progress -> recorder.run(progress, work));
     }
 
     /// Says that there is nothing to do, also to those who see the same command as interrupted.
     public static void nothingToDo(Call call, ClusterContext clusterContext, String again)
             throws InterruptedException {
-        new OperationRecorder(clusterContext, again, call.interrupts()::cancelled).nothingLeft();
+        new MembershipWiring(clusterContext)
+                .operationRecorder(again, call.interrupts()::cancelled)
+                .nothingLeft();
         call.out().nothingToDo();
     }
 

@@ -299,7 +299,7 @@ final class Play implements Command {
                             PlayLogins.targets(machines),
                             logins.beside(machines),
                             options));
-            return Rollout.everywhere(call.invocation())
+            return Rollout.everywhere(call.invocation().limits(), call.invocation().interrupts())
                     .run(
                             List.of(machines),
                             some ->

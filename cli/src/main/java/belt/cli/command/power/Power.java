@@ -13,9 +13,8 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.machine.HostRequirements;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.Outage;
-import belt.operations.membership.power.PowerRun;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.workspace.WorkspaceWiring;
@@ -85,14 +84,14 @@ final class Power implements Command {
                                 call,
                                 clusterContext,
                                 machines,
-                                managers( clusterContext),
+                                managers(clusterContext),
                                 machines.size() == all.size()))
                 .run(() -> {
-                    HostRequirements.of(clusterContext.providers().defaultType())
-                            .requireNoBlocker(
-                                    call.invocation(), clusterContext.providers().defaultType());
+                    new MachinesWiring(call.invocation())
+                            .hostSetup()
+                            .requireNoBlocker(clusterContext.providers().defaultType());
                     confirm(call, clusterContext, machines);
-                    Managers managers = managers( clusterContext);
+                    Managers managers = managers(clusterContext);
                     confirm(
                             call,
                             clusterContext,
@@ -103,7 +102,8 @@ final class Power implements Command {
                             progress -> {
                                 progress.expect(machines.size());
                                 List<Outcome<Machine>> outcomes =
-                                        new PowerRun(clusterContext, progress)
+                                        new MembershipWiring(clusterContext)
+                                                .powerRun(progress)
                                                 .run(change, machines, managers);
                                 OutcomeSummary.remember(clusterContext.cluster(), outcomes);
                                 OutcomeSummary.values(outcomes)
@@ -131,8 +131,7 @@ final class Power implements Command {
         return change == PowerChange.STOP && machine.state() == MachineState.STOPPED;
     }
 
-    private Managers managers( ClusterContext clusterContext)
-            throws InterruptedException {
+    private Managers managers(ClusterContext clusterContext) throws InterruptedException {
         return switch (change) {
             case STOP, RESTART -> new MachinesWiring(clusterContext).managerSearch().all();
             case START, KILL -> Managers.NONE;
@@ -162,7 +161,7 @@ final class Power implements Command {
             throws InterruptedException {
         Set<String> names =
                 names(machines.stream().filter(each -> !StoppedMachines.isRecorded(each)).toList());
-        var outage = new Outage(clusterContext, managers, names);
+        var outage = new MembershipWiring(clusterContext).outage(managers, names);
         if (change == PowerChange.STOP && !whole) {
             managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
@@ -189,8 +188,7 @@ final class Power implements Command {
     /// Asks about machines that are down for a while. A cluster's only node has no other way, and nobody to lose its tasks to.
     static void confirmRestart(Call call, Outage outage) throws InterruptedException {
         if (Nodes.all(call.cluster()).size() > 1) {
-            outage.managers()
-                    .doubtAbout(outage.machines())
+            outage.quorumDoubt()
                     .ifPresent(doubt ->
                             new WorkspaceWiring(call.invocation())
                                     .risks()
@@ -203,7 +201,7 @@ final class Power implements Command {
     private static void confirmData(Call call, Outage outage, Relocation relocation) {
         var guard = new RelocationGuard(call, relocation);
         guard.show();
-        if (outage.managers().doubtAbout(outage.machines()).isEmpty()) {
+        if (outage.quorumDoubt().isEmpty()) {
             guard.ask();
         }
     }

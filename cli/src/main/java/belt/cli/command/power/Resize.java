@@ -10,11 +10,9 @@ import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.machine.HostRequirements;
-import belt.operations.membership.member.Outage;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizeOrder;
 import belt.operations.membership.power.ResizePlan;
-import belt.operations.membership.power.ResizeRun;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
@@ -47,16 +45,16 @@ final class Resize implements Command {
                         .among(
                                 words,
                                 new WorkspaceWiring(clusterContext).listing().refreshed(false));
-        ResizePlan plan = ResizePlan.of(clusterContext, chosen, size);
+        ResizePlan plan = ResizePlan.of(clusterContext.providers(), chosen, size);
         return Execution.of(call, plan.planned())
                 .showing(call.out()::applied)
                 .unlessUnchanged(call.out()::nothingToDo)
                 .noting(() -> confirmedOrder(call, clusterContext, plan))
                 .noting(() -> call.out().remark(plan.cost()))
                 .run(() -> {
-                    HostRequirements.of(clusterContext.providers().defaultType())
-                            .requireNoBlocker(
-                                    call.invocation(), clusterContext.providers().defaultType());
+                    new MachinesWiring(call.invocation())
+                            .hostSetup()
+                            .requireNoBlocker(clusterContext.providers().defaultType());
                     confirm(call, clusterContext, plan);
                     ResizeOrder order = confirmedOrder(call, clusterContext, plan);
                     RecordedOperation.run(
@@ -66,7 +64,7 @@ final class Resize implements Command {
                             "resize",
                             progress -> {
                                 progress.expect(plan.changes().size());
-                                new ResizeRun(clusterContext, progress).run(order);
+                                new MembershipWiring(clusterContext).resizeRun(progress).run(order);
                             });
                 });
     }
@@ -101,7 +99,8 @@ final class Resize implements Command {
                     .risks()
                     .confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
         }
-        Power.confirmRestart(call, new Outage(clusterContext, managers, plan.stopped()));
+        Power.confirmRestart(
+                call, new MembershipWiring(clusterContext).outage(managers, plan.stopped()));
         return order;
     }
 

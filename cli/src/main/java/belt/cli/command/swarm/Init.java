@@ -10,7 +10,7 @@ import belt.cli.output.Result;
 import belt.client.NodeInfo;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
-import belt.operations.membership.join.Joiner;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -70,17 +70,18 @@ final class Init implements Command {
                     NodeInfo before;
                     before = new AccessWiring(clusterContext).apis().of(machine).system().node();
                     String id =
-                            Joiner.init(
-                                    clusterContext,
-                                    machine,
-                                    wanted,
-                                    free ->
-                                            "belt init --"
-                                                    + PoolRequest.KEY
-                                                    + " "
-                                                    + free
-                                                    + " "
-                                                    + machine.name());
+                            new MembershipWiring(clusterContext)
+                                    .clusterInit()
+                                    .init(
+                                            machine,
+                                            wanted,
+                                            free ->
+                                                    "belt init --"
+                                                            + PoolRequest.KEY
+                                                            + " "
+                                                            + free
+                                                            + " "
+                                                            + machine.name());
                     if (before.manager()) {
                         call.out()
                                 .result(

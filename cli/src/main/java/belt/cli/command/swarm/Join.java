@@ -9,7 +9,7 @@ import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.access.AccessWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
-import belt.operations.membership.join.Joiner;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
@@ -82,12 +82,13 @@ final class Join implements Command {
                     Machine to = given.isPresent() ? given.get() : manager(clusterContext);
                     try (var _ = call.interrupts().during(again(call))) {
                         List<Outcome<String>> outcomes =
-                                Joiner.join(
-                                        clusterContext,
-                                        to,
-                                        machines,
-                                        call.has(manager),
-                                        each -> say(call, each));
+                                new MembershipWiring(clusterContext)
+                                        .joiner()
+                                        .join(
+                                                to,
+                                                machines,
+                                                call.has(manager),
+                                                each -> say(call, each));
                         OutcomeSummary.remember(clusterContext.cluster(), outcomes);
                         OutcomeSummary.require(outcomes, "did not join");
                         if (!call.has(noProbe)) {

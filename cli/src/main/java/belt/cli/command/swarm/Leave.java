@@ -17,7 +17,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.membership.member.Outage;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.upgrade.UpgradeProblem;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -123,7 +123,8 @@ final class Leave implements Command {
         var guard =
                 new RelocationGuard(
                         call,
-                        new Outage(ClusterContext.of(call.invocation(), cluster), managers, names)
+                        new MembershipWiring(ClusterContext.of(call.invocation(), cluster))
+                                .outage(managers, names)
                                 .ofRemoval());
         guard.show();
         boolean goesOn =

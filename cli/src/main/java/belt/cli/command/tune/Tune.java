@@ -11,6 +11,7 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.TunedNode;
 import belt.operations.machines.node.Tuning;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -60,7 +61,7 @@ final class Tune implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "--nodes " + planned + " is less than one node");
         }
-        var tuning = new Tuning(clusterContext, SysctlProfile.ofCluster(planned));
+        var tuning = new MachinesWiring(clusterContext).tuning(SysctlProfile.ofCluster(planned));
         List<Outcome<TunedNode>> read = tuning.read(machines);
         boolean back = call.has(revert);
         return Execution.of(call, read, outcome -> planned(outcome, back))

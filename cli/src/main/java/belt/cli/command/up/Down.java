@@ -8,7 +8,7 @@ import belt.cli.command.Spec;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
-import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.PackageRecord;
 import belt.operations.up.DownPlan;
 import belt.operations.up.UpWiring;
@@ -53,8 +53,9 @@ final class Down implements Command {
                 .checking(() ->
                         FileProviders.of(call, file)
                                 .forEach(type ->
-                                        HostRequirements.of(type)
-                                                .requireNoBlocker(call.invocation(), type)))
+                                        new MachinesWiring(call.invocation())
+                                                .hostSetup()
+                                                .requireNoBlocker(type)))
                 .checking(() ->
                         call.prompt()
                                 .confirm(
@@ -80,7 +81,8 @@ final class Down implements Command {
                         }
                         plan.execute(new UpWiring(clusterContext).teardown(progress));
                     }
-                    List<String> packages = PackageRecord.of(call.invocation()).packages();
+                    List<String> packages =
+                            PackageRecord.of(call.invocation().environment()).packages();
                     if (!packages.isEmpty()) {
                         call.out()
                                 .say(

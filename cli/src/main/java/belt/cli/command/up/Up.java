@@ -14,7 +14,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
 import belt.operations.diagnosis.doctor.JoinCheck;
-import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.up.ComposePart;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
@@ -81,7 +81,7 @@ final class Up implements Command {
         file.compose().stream().map(call.io()::path).forEach(PlanInputs::addSource);
         if (call.access().writes()) {
             for (ProviderType provider : needs) {
-                HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
+                new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(provider);
             }
         }
         ClusterContext context =

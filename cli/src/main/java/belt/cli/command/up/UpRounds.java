@@ -6,10 +6,11 @@ import belt.cli.command.RelocationGuard;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.up.Comparison;
 import belt.operations.up.ComposePart;
 import belt.operations.up.CpuCheck;
@@ -98,7 +99,9 @@ final class UpRounds {
 
     private void execute(Comparison plan) throws InterruptedException {
         fresh = false;
-        var recorder = new OperationRecorder(context, call.again(), call.interrupts()::cancelled);
+        var recorder =
+                new MembershipWiring(context)
+                        .operationRecorder(call.again(), call.interrupts()::cancelled);
         new UpWiring(context).runner(file, compose, recorder, () -> call.progress("up")).run(plan);
         executed.add(plan);
     }
@@ -187,7 +190,7 @@ final class UpRounds {
                                 executed.isEmpty() || !plan.currentState().nodes().isEmpty()))
                 .checking(() -> {
                     for (HostRequirements each : missing) {
-                        each.installWithConsent(call.invocation());
+                        new MachinesWiring(call.invocation()).hostSetup().installWithConsent(each);
                     }
                 });
     }

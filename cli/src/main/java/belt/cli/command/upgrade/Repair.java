@@ -9,8 +9,7 @@ import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
-import belt.operations.machines.node.EngineMove;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
@@ -62,8 +61,10 @@ public final class Repair implements Command {
                 .run(() -> {
                     try (Progress progress = call.progress("repair")) {
                         progress.expect(machines.size());
-                        var work = new NodeProvisioning(clusterContext, progress);
-                        EngineMove.run(call.invocation(), clusterContext, machines)
+                        var work = new MachinesWiring(clusterContext).provisioning(progress);
+                        new MachinesWiring(clusterContext)
+                                .engineMove()
+                                .run(machines)
                                 .forEach(name ->
                                         progress.note(
                                                 "moved the engine of " + name + " to its socket"));
@@ -88,7 +89,7 @@ public final class Repair implements Command {
             List<Machine> machines,
             Optional<SystemRelease> system)
             throws InterruptedException {
-        var work = new NodeProvisioning(clusterContext, Progress.NONE);
+        var work = new MachinesWiring(clusterContext).provisioning(Progress.NONE);
         for (Outcome<Plan> outcome : system.map(work::withSystem).orElse(work).pending(machines)) {
             switch (outcome) {
                 case Outcome.Done<Plan>(_, var plan) -> plan.lines().forEach(call.out()::say);

@@ -17,10 +17,10 @@ import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
-import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.NodeBundles;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizePlan;
-import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.UpgradePlan;
@@ -148,7 +148,10 @@ final class Upgrade implements Command {
     public int run(Call call) throws InterruptedException {
         Invocation invocation =
                 call.find(version).isPresent()
-                        ? NodeBundles.withVersion(call.invocation(), call.get(version))
+                        ? call.invocation()
+                                .with(
+                                        NodeBundles.withVersion(
+                                                call.invocation().environment(), call.get(version)))
                         : call.invocation();
         ClusterContext clusterContext = ClusterContext.of(invocation, call.cluster());
         return LockedRun.toPlan(call, clusterContext, call.spec().name())
@@ -184,9 +187,9 @@ final class Upgrade implements Command {
                 .showing(call.out()::applied)
                 .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
                 .checking(() ->
-                        HostRequirements.of(clusterContext.providers().defaultType())
-                                .requireNoBlocker(
-                                        clusterContext, clusterContext.providers().defaultType()))
+                        new MachinesWiring(clusterContext)
+                                .hostSetup()
+                                .requireNoBlocker(clusterContext.providers().defaultType()))
                 .guarded(new RelocationGuard(call, plan.byDemotion()), RelocationGuard::confirm)
                 .guarded(new RelocationGuard(call, plan.byDrain()), RelocationGuard::confirmMove)
                 .guarded(() -> confirmQuorum(call, plan))
@@ -194,7 +197,8 @@ final class Upgrade implements Command {
                 .checking(() -> confirm(call, clusterContext.cluster().name(), plan))
                 .run(() -> {
                     try (Progress shown = call.progress(call.spec().name())) {
-                        new OperationRecorder(clusterContext, again, call.interrupts()::cancelled)
+                        new MembershipWiring(clusterContext)
+                                .operationRecorder(again, call.interrupts()::cancelled)
                                 .run(
                                         shown,
                                         progress ->

@@ -1,6 +1,6 @@
 package belt.operations.applications.monitor;
 
-import belt.operations.machines.firewall.KeptRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -20,7 +20,7 @@ public record MonitorRules(ClusterContext clusterContext) {
     /// @param port Grafana's
     public List<RuleChange> plan(MonitorStack.Database database, Machine node, int port)
             throws InterruptedException {
-        var kept = new KeptRules(clusterContext);
+        var kept = new MachinesWiring(clusterContext).keptRules();
         if (!kept.hasFirewall(node.provider())) {
             return removal();
         }
@@ -38,7 +38,7 @@ public record MonitorRules(ClusterContext clusterContext) {
 
     private List<RuleChange> plan(String home, List<FirewallRule> rules)
             throws InterruptedException {
-        var kept = new KeptRules(clusterContext);
+        var kept = new MachinesWiring(clusterContext).keptRules();
         var changes = new ArrayList<RuleChange>();
         for (String provider : kept.providers()) {
             List<FirewallRule> wanted = provider.equals(home) ? rules : List.of();

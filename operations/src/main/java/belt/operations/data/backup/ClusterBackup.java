@@ -10,7 +10,6 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineListing;
@@ -164,7 +163,7 @@ public final class ClusterBackup {
                 backup.folder(passphrase)
                         .map(packed -> MirroredFolder.unpack(packed).hasCaOf(context.cluster()))
                         .orElse(true);
-        new ManagerRules(context).addFirst(machine);
+        new MachinesWiring(context).managerRules().addFirst(machine);
         String id = client.cluster().restore(state, trial || !ownFolder);
         takeOverRecords(client, id);
         client.cluster()

@@ -2,7 +2,7 @@ package belt.operations.machines.firewall;
 
 import belt.client.NodeSummary;
 import belt.operations.machines.firewall.RuleRecord.Entry;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallPlan;
@@ -23,20 +23,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A cluster's firewall at one provider: the wanted rules, compared with the current ones.
-///
-/// @param clusterContext the cluster
-/// @param provider opened
-/// @param operators where SSH and the API are reached from
-/// @param published ports that the operator opens to everybody; empty for those that are open now
-/// @param nodes the cluster's nodes; empty if unknown, then the present managers stay
-public record ClusterFirewall(
-        ClusterContext clusterContext,
-        MachineProvider provider,
-        List<String> operators,
-        Optional<List<PortRange>> published,
-        Optional<List<NodeSummary>> nodes) {
+public final class ClusterFirewall {
     private static final int SSH = 22;
     private static final String PUBLISHED = "published";
+
+    private final ClusterState cluster;
+    private final KeptRules kept;
+    private final SiteRules siteRules;
+    private final MachineProvider provider;
+    private final List<String> operators;
+    private final Optional<List<PortRange>> published;
+    private final Optional<List<NodeSummary>> nodes;
+
+    /// @param provider opened
+    /// @param operators where SSH and the API are reached from
+    /// @param published ports that the operator opens to everybody; empty for those that are open now
+    /// @param nodes the cluster's nodes; empty if unknown, then the present managers stay
+    public ClusterFirewall(
+            ClusterState cluster,
+            KeptRules kept,
+            SiteRules siteRules,
+            MachineProvider provider,
+            List<String> operators,
+            Optional<List<PortRange>> published,
+            Optional<List<NodeSummary>> nodes) {
+        this.cluster = cluster;
+        this.kept = kept;
+        this.siteRules = siteRules;
+        this.provider = provider;
+        this.operators = operators;
+        this.published = published;
+        this.nodes = nodes;
+    }
 
     /// What would change.
     ///
@@ -53,6 +71,10 @@ public record ClusterFirewall(
             rows.addAll(moves);
             return rows;
         }
+    }
+
+    public MachineProvider provider() {
+        return provider;
     }
 
     public Plan plan() throws InterruptedException {
@@ -102,15 +124,14 @@ public record ClusterFirewall(
     }
 
     private void record(boolean pending) {
-        new RuleRecord(clusterContext.cluster()).save(provider.type().name(), kept(), pending);
-        nodes.map(SiteRules::managers).ifPresent(new SiteRules(clusterContext)::remember);
+        new RuleRecord(cluster).save(provider.type().name(), kept(), pending);
+        nodes.map(SiteRules::managers).ifPresent(siteRules::remember);
     }
 
     /// The rules that belt needs by itself. One that `published` names too is the operator's from now on.
     private List<Entry> kept() {
         String name = provider.type().name();
-        List<Entry> before = new RuleRecord(clusterContext.cluster()).entries(name);
-        var kept = new KeptRules(clusterContext);
+        List<Entry> before = new RuleRecord(cluster).entries(name);
         List<NodeSummary> all = nodes.orElse(List.of());
         Set<String> members = all.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
         var entries = new ArrayList<Entry>();
@@ -118,9 +139,7 @@ public record ClusterFirewall(
             List<FirewallRule> rules =
                     switch (purpose) {
                         case PUBLISHED -> kept.recorded(name, purpose);
-                        case SITES ->
-                                new SiteRules(clusterContext)
-                                        .wanted(name, members, SiteRules.managers(all));
+                        case SITES -> siteRules.wanted(name, members, SiteRules.managers(all));
                         case MONITOR -> forOperators(kept.recorded(name, purpose));
                     };
             List<FirewallRule> theirs =
@@ -151,7 +170,7 @@ public record ClusterFirewall(
     }
 
     private List<Machine> own() {
-        return clusterContext.cluster().inventory().machines().stream()
+        return cluster.inventory().machines().stream()
                 .filter(machine -> machine.provider().equals(provider.type().name()))
                 .toList();
     }
@@ -177,7 +196,7 @@ public record ClusterFirewall(
     /// Ports that the operator has opened to everybody, and that are none of belt's own.
     private Set<PortRange> open(FirewallPlan plan) {
         List<FirewallRule> belts =
-                new RuleRecord(clusterContext.cluster())
+                new RuleRecord(cluster)
                         .entries(provider.type().name()).stream()
                                 .filter(Entry::own)
                                 .map(Entry::rule)

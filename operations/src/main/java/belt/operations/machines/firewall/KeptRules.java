@@ -2,8 +2,9 @@ package belt.operations.machines.firewall;
 
 import belt.core.BeltException;
 import belt.operations.machines.firewall.RuleRecord.Entry;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Change;
@@ -22,18 +23,22 @@ import java.util.stream.Stream;
 /// The rules that belt adds to a cluster's firewalls for a {@link Purpose}, and removes when that is over. All other
 /// rules stay as they are, also one that a purpose needs and that the operator had before.
 public final class KeptRules {
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Reporter out;
     private final RuleRecord record;
 
-    public KeptRules(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
-        this.record = new RuleRecord(clusterContext.cluster());
+    public KeptRules(ClusterState cluster, ClusterProviders providers, Reporter out) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.out = out;
+        this.record = new RuleRecord(cluster);
     }
 
     /// The providers with a firewall that have machines of the cluster, or rules on record.
     public Set<String> providers() {
         var names = new TreeSet<>(record.providers());
-        clusterContext.cluster().inventory().machines().stream()
+        cluster.inventory().machines().stream()
                 .map(Machine::provider)
                 .distinct()
                 .filter(this::hasFirewall)
@@ -42,7 +47,7 @@ public final class KeptRules {
     }
 
     public boolean hasFirewall(String provider) {
-        return Providers.require(provider, clusterContext.environment()).can(Capability.FIREWALL);
+        return providers.type(provider).can(Capability.FIREWALL);
     }
 
     /// The rules on record.
@@ -52,7 +57,7 @@ public final class KeptRules {
 
     /// The rules that the provider has; none if the cluster has no firewall of belt's there.
     public List<FirewallRule> present(String provider) throws InterruptedException {
-        try (MachineProvider open = clusterContext.providers().open(provider)) {
+        try (MachineProvider open = providers.open(provider)) {
             return of(open.firewall(List.of()), Kind.KEEP, Kind.REMOVE);
         }
     }
@@ -63,10 +68,10 @@ public final class KeptRules {
         List<Entry> before = record.entries(provider);
         List<FirewallRule> had = recorded(provider, purpose);
         if (!(wanted.isEmpty() && had.isEmpty()) && providers().contains(provider)) {
-            try (MachineProvider open = clusterContext.providers().open(provider)) {
+            try (MachineProvider open = providers.open(provider)) {
                 return compare(open, before, purpose, wanted).change();
             } catch (BeltException.Unreachable | BeltException.MissingCredentials e) {
-                clusterContext.out().detail(provider + ": " + e.getMessage());
+                out.detail(provider + ": " + e.getMessage());
             }
         }
         return new RuleChange(
@@ -82,7 +87,7 @@ public final class KeptRules {
     /// @return what it did
     public RuleChange set(String provider, Purpose purpose, List<FirewallRule> wanted)
             throws InterruptedException {
-        try (MachineProvider open = clusterContext.providers().open(provider)) {
+        try (MachineProvider open = providers.open(provider)) {
             return set(open, purpose, wanted);
         }
     }
@@ -172,14 +177,11 @@ public final class KeptRules {
 
     private void warnOfNoFirewall(String provider, Purpose purpose, List<FirewallRule> wanted) {
         if (!wanted.isEmpty()) {
-            clusterContext
-                    .out()
-                    .warnOnce(
-                            "the cluster has no firewall of belt's at "
-                                    + provider
-                                    + "; in one of your own, "
-                                    + new RuleChange(provider, purpose, wanted, wanted, List.of())
-                                            .words());
+            out.warnOnce(
+                    "the cluster has no firewall of belt's at "
+                            + provider
+                            + "; in one of your own, "
+                            + new RuleChange(provider, purpose, wanted, wanted, List.of()).words());
         }
     }
 

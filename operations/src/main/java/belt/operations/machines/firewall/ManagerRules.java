@@ -3,8 +3,9 @@ package belt.operations.machines.firewall;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -21,10 +22,23 @@ import java.util.stream.Collectors;
 /// change of roles: it is reported, with the command that repairs the rules. Only a manager that other sites could not reach
 /// is refused.
 public final class ManagerRules {
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final KeptRules keptRules;
+    private final SiteRules siteRules;
+    private final Reporter out;
 
-    public ManagerRules(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
+    public ManagerRules(
+            ClusterState cluster,
+            ClusterProviders providers,
+            KeptRules keptRules,
+            SiteRules siteRules,
+            Reporter out) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.keptRules = keptRules;
+        this.siteRules = siteRules;
+        this.out = out;
     }
 
     /// Adds the rules for the machine on which a cluster begins.
@@ -37,14 +51,14 @@ public final class ManagerRules {
     /// @param manager asked for the present managers, if there are rules to set
     public void add(Collection<Machine> machines, ClusterClient manager)
             throws InterruptedException {
-        if (new KeptRules(clusterContext).providers().isEmpty()) {
+        if (keptRules.providers().isEmpty()) {
             return;
         }
         var names = new HashSet<>(SiteRules.managers(manager.nodes().list()));
         machines.forEach(machine -> names.add(machine.name()));
         // by their names too: a provider's listing may not show yet what the last call did
         change(machines, (machine, now) -> now || names.contains(machine.name()));
-        new SiteRules(clusterContext).admit(() -> names);
+        siteRules.admit(() -> names);
     }
 
     /// The same for machines by their names.
@@ -58,24 +72,22 @@ public final class ManagerRules {
     /// @param left waits until it has left, and tells whether it has
     public void remove(String hostname, Deadline.Condition left) throws InterruptedException {
         List<Machine> machines = named(hostname);
-        if (machines.isEmpty() || new KeptRules(clusterContext).providers().isEmpty()) {
+        if (machines.isEmpty() || keptRules.providers().isEmpty()) {
             return;
         }
         if (!left.holds()) {
-            clusterContext
-                    .out()
-                    .warn(
-                            hostname
-                                    + " still takes part as a manager: its firewall rules stay; belt firewall apply sets them");
+            out.warn(
+                    hostname
+                            + " still takes part as a manager: its firewall rules stay; belt firewall apply sets them");
             return;
         }
         Set<String> ids = ids(machines);
         change(machines, (machine, now) -> now && !ids.contains(machine.id()));
-        new SiteRules(clusterContext).dismiss(hostname);
+        siteRules.dismiss(hostname);
     }
 
     private List<Machine> named(String hostname) {
-        return clusterContext.cluster().inventory().machines().stream()
+        return cluster.inventory().machines().stream()
                 .filter(machine -> machine.name().equals(hostname))
                 .toList();
     }
@@ -95,26 +107,23 @@ public final class ManagerRules {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         for (String name : byProvider.keySet()) {
-            if (!Providers.require(name, clusterContext.environment())
-                    .can(Capability.MANAGER_RULES)) {
+            if (!providers.type(name).can(Capability.MANAGER_RULES)) {
                 continue;
             }
-            try (MachineProvider provider = clusterContext.providers().open(name)) {
+            try (MachineProvider provider = providers.open(name)) {
                 Set<String> now = provider.managers();
                 provider.managers(
-                        clusterContext.cluster().inventory().machines().stream()
+                        cluster.inventory().machines().stream()
                                 .filter(machine -> machine.provider().equals(name))
                                 .filter(machine -> rule.test(machine, now.contains(machine.id())))
                                 .toList());
             } catch (BeltException e) {
-                clusterContext
-                        .out()
-                        .warn(
-                                "the rules for managers at "
-                                        + name
-                                        + " are as before: "
-                                        + e.getMessage()
-                                        + "; belt firewall apply sets them");
+                out.warn(
+                        "the rules for managers at "
+                                + name
+                                + " are as before: "
+                                + e.getMessage()
+                                + "; belt firewall apply sets them");
             }
         }
     }

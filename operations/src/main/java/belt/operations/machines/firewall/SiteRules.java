@@ -3,9 +3,10 @@ package belt.operations.machines.firewall;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Role;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.Machine;
@@ -25,14 +26,16 @@ import java.util.stream.Collectors;
 /// Keeps the rules between sites at every provider. They begin with the first join to a cluster whose machines are in
 /// several sites, follow the managers, and end when the machines of one site are left.
 public final class SiteRules {
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
     private final KeptRules kept;
+    private final Reporter out;
     private final RuleRecord record;
 
-    public SiteRules(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
-        this.kept = new KeptRules(clusterContext);
-        this.record = new RuleRecord(clusterContext.cluster());
+    public SiteRules(ClusterState cluster, KeptRules kept, Reporter out) {
+        this.cluster = cluster;
+        this.kept = kept;
+        this.out = out;
+        this.record = new RuleRecord(cluster);
     }
 
     /// The names of the nodes that are managers, are becoming one, or still vote.
@@ -92,7 +95,7 @@ public final class SiteRules {
     /// Brings rules that exist up to date with the inventory, after machines were made, started, stopped or removed. A
     /// provider that cannot be reached is reported, with the command that repairs the rules.
     public void follow() throws InterruptedException {
-        if (!exist() || clusterContext.cluster().inventory().machines().isEmpty()) {
+        if (!exist() || cluster.inventory().machines().isEmpty()) {
             return; // without machines the whole firewall goes
         }
         Layout layout = layout();
@@ -103,14 +106,12 @@ public final class SiteRules {
             try {
                 set(provider, layout.rules(provider, managers));
             } catch (BeltException e) {
-                clusterContext
-                        .out()
-                        .warn(
-                                "the rules between sites at "
-                                        + provider
-                                        + " are as before: "
-                                        + e.getMessage()
-                                        + "; belt firewall apply sets them");
+                out.warn(
+                        "the rules between sites at "
+                                + provider
+                                + " are as before: "
+                                + e.getMessage()
+                                + "; belt firewall apply sets them");
             }
         }
     }
@@ -164,14 +165,14 @@ public final class SiteRules {
 
     private void say(RuleChange change) {
         if (!change.isEmpty()) {
-            clusterContext.out().say(change.planned().line());
+            out.say(change.planned().line());
         }
     }
 
     private Layout layout() {
-        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        ClusterSites sites = ClusterSites.of(cluster);
         var layout = new Layout(sites, new HashMap<>(), new HashMap<>());
-        for (Machine machine : Nodes.all(clusterContext.cluster())) {
+        for (Machine machine : Nodes.all(cluster)) {
             layout.machines().put(machine.name(), machine);
             layout.add(machine.provider(), sites.network(machine).site());
         }

@@ -7,10 +7,12 @@ import belt.operations.Progress;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.Item;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,16 +21,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The end of a create: finishes the machines, or removes them all again.
-///
-/// @param invocation the command
-/// @param clusterContext the cluster
-/// @param progress shows it
-public record AfterCreation(
-        Invocation invocation, ClusterContext clusterContext, Progress progress) {
+public final class AfterCreation {
+
+    private final ClusterState cluster;
+    private final Supplier<CreationOperations> creations;
+    private final MachineRemover remover;
+    private final Environment environment;
+    private final Prompt prompt;
+    private final Reporter out;
+    private final Progress progress;
+
+    /// @param progress shows it
+    public AfterCreation(
+            ClusterState cluster,
+            Supplier<CreationOperations> creations,
+            MachineRemover remover,
+            Environment environment,
+            Prompt prompt,
+            Reporter out,
+            Progress progress) {
+        this.cluster = cluster;
+        this.creations = creations;
+        this.remover = remover;
+        this.environment = environment;
+        this.prompt = prompt;
+        this.out = out;
+        this.progress = progress;
+    }
+
     /// What happens to machines when some of a creation failed.
     ///
     /// @param what happens to those that did not fail
@@ -48,7 +73,7 @@ public record AfterCreation(
         boolean pointless = !made.complete() && policy.what() == OnFailure.ROLLBACK;
         if (!pointless) {
             List<Machine> machines = OutcomeSummary.values(made.outcomes());
-            new MachineHostKeys(clusterContext.cluster()).pin(machines);
+            new MachineHostKeys(cluster).pin(machines);
             finish(made, machines, finish)
                     .forEach(end -> {
                         ends.removeIf(each -> each.node().equals(end.node()));
@@ -58,7 +83,7 @@ public record AfterCreation(
         if (ends.stream().anyMatch(end -> end instanceof Outcome.Failed<Machine>)) {
             failed(made, ends, policy, finish);
         }
-        OutcomeSummary.remember(clusterContext.cluster(), ends);
+        OutcomeSummary.remember(cluster, ends);
         OutcomeSummary.require(
                 ends, pointless || finish.goal().isMade() ? "were not made" : "are not ready");
         made.endIfAllAre(finish.goal());
@@ -102,22 +127,20 @@ public record AfterCreation(
                     case ASK -> wantsRollback(ends.size() - good, good);
                 };
         if (undo) {
-            new CreationOperations(clusterContext, progress).rollback(creation, kept);
-            new MachineOperations(clusterContext, progress).forgetIfEmpty();
-            invocation.out().say("the machines of this create were removed again" + but(kept));
+            creations.get().rollback(creation, kept);
+            remover.forgetIfEmpty();
+            out.say("the machines of this create were removed again" + but(kept));
         } else {
-            invocation
-                    .out()
-                    .say(
-                            good
-                                    + " of "
-                                    + ends.size()
-                                    + " machines are "
-                                    + (finish.goal().isMade() ? "there" : "ready")
-                                    + ": belt resume continues with the others, belt rollback removes all,"
-                                    + " belt resume --plan "
-                                    + creation.operation()
-                                    + " says how far each is");
+            out.say(
+                    good
+                            + " of "
+                            + ends.size()
+                            + " machines are "
+                            + (finish.goal().isMade() ? "there" : "ready")
+                            + ": belt resume continues with the others, belt rollback removes all,"
+                            + " belt resume --plan "
+                            + creation.operation()
+                            + " says how far each is");
         }
     }
 
@@ -130,25 +153,18 @@ public record AfterCreation(
                         .collect(Collectors.toSet());
         if (!stuck.isEmpty()) {
             Instant until =
-                    invocation
-                            .environment()
-                            .clock()
-                            .instant()
-                            .plus(time)
-                            .truncatedTo(ChronoUnit.SECONDS);
+                    environment.clock().instant().plus(time).truncatedTo(ChronoUnit.SECONDS);
             List<Machine> machines =
-                    clusterContext.cluster().inventory().machines().stream()
+                    cluster.inventory().machines().stream()
                             .filter(machine -> stuck.contains(machine.name()))
                             .toList();
-            new CreationOperations(clusterContext, progress).keep(creation, machines, until);
-            invocation
-                    .out()
-                    .say(
-                            String.join(", ", stuck.stream().sorted().toList())
-                                    + (stuck.size() == 1 ? " is" : " are")
-                                    + " kept for "
-                                    + Durations.text(time)
-                                    + ": belt ssh looks inside, belt gc offers to remove them after that");
+            creations.get().keep(creation, machines, until);
+            out.say(
+                    String.join(", ", stuck.stream().sorted().toList())
+                            + (stuck.size() == 1 ? " is" : " are")
+                            + " kept for "
+                            + Durations.text(time)
+                            + ": belt ssh looks inside, belt gc offers to remove them after that");
         }
         return stuck;
     }
@@ -160,9 +176,7 @@ public record AfterCreation(
     }
 
     private boolean wantsRollback(long bad, long good) {
-        return invocation.environment().terminal().interactive()
-                && invocation
-                        .prompt()
-                        .ask(bad + " machines failed. Remove the " + good + " others again?");
+        return environment.terminal().interactive()
+                && prompt.ask(bad + " machines failed. Remove the " + good + " others again?");
     }
 }

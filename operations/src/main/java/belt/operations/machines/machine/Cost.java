@@ -2,7 +2,7 @@ package belt.operations.machines.machine;
 
 import belt.core.BeltException;
 import belt.operations.machines.creation.CreationProblem;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
 import belt.provider.CreatePlan;
@@ -46,13 +46,13 @@ public record Cost(@Nullable Price price) {
     ///
     /// @param budget `50` or `50/month`, `0.5/hour`; null for none
     /// @throws BeltException.Refused if it is over the budget, or not confirmed
-    public void agree(Invocation invocation, @Nullable String budget, String question) {
+    public void agree(Prompt prompt, @Nullable String budget, String question) {
         if (budget != null) {
             check(budget);
             return;
         }
         if (!isNothing()) {
-            invocation.prompt().confirm(question + " (" + line() + ")", Risk.COST);
+            prompt.confirm(question + " (" + line() + ")", Risk.COST);
         }
     }
 

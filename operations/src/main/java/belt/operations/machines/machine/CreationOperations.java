@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.RandomId;
 import belt.core.Secret;
+import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
@@ -19,14 +20,15 @@ import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.SiteRules;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
@@ -54,7 +56,7 @@ import java.util.stream.Stream;
 public final class CreationOperations {
     private static final String OPTION = "option.";
 
-    /// The finish of machines that join by themselves; `belt.operations.join` knows it.
+    /// The finish of machines that join by themselves; `membership.join` knows it.
     private static final String JOIN = "join";
 
     /// The result of an order.
@@ -83,25 +85,41 @@ public final class CreationOperations {
         }
     }
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final ClusterKeys keys;
+    private final KeptRules keptRules;
+    private final SiteRules siteRules;
+    private final InstantSource clock;
+    private final Limits limits;
+    private final StopRequest stop;
     private final Progress progress;
     private final Function<Creation, FirstBoot> boots;
     private final ClusterLedger ledger;
-    private final InstantSource clock;
-
-    /// For sessions without machines that join by themselves.
-    public CreationOperations(ClusterContext clusterContext, Progress progress) {
-        this(clusterContext, progress, CreationOperations::asWritten);
-    }
 
     /// @param boots completes the first-boot user data of a creation's machines
     public CreationOperations(
-            ClusterContext clusterContext, Progress progress, Function<Creation, FirstBoot> boots) {
-        this.clusterContext = clusterContext;
+            ClusterState cluster,
+            ClusterProviders providers,
+            ClusterKeys keys,
+            KeptRules keptRules,
+            SiteRules siteRules,
+            InstantSource clock,
+            Limits limits,
+            StopRequest stop,
+            Progress progress,
+            Function<Creation, FirstBoot> boots) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.keys = keys;
+        this.keptRules = keptRules;
+        this.siteRules = siteRules;
+        this.clock = clock;
+        this.limits = limits;
+        this.stop = stop;
         this.progress = progress;
         this.boots = boots;
-        this.clock = clusterContext.environment().clock();
-        this.ledger = ClusterLedger.of(clusterContext.cluster(), clock);
+        this.ledger = ClusterLedger.of(cluster, clock);
     }
 
     /// Creations that were begun and neither ended nor undone, the oldest first.
@@ -128,7 +146,7 @@ public final class CreationOperations {
             throws InterruptedException {
         var known = new LinkedHashMap<String, Outcome<Machine>>();
         if (plan.count() > 0 && plan.existing().isEmpty()) {
-            ClusterSites.begin(clusterContext.cluster());
+            ClusterSites.begin(cluster);
         }
         if (!plan.existing().isEmpty()) {
             takeUp(provider, plan.existing())
@@ -256,7 +274,6 @@ public final class CreationOperations {
                 .flatMap(creation -> creation.items().stream())
                 .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
                 .forEach(item -> untouched.add(item.name()));
-        ClusterState cluster = clusterContext.cluster();
         if (!ClusterSites.of(cluster)
                 .flat()) { // the folders of older versions may lack certificates
             Nodes.all(cluster).stream()
@@ -281,9 +298,9 @@ public final class CreationOperations {
 
     /// Completes the firewalls between the provider's preparations and the first machine.
     private void setRules(Creation creation, MachineProvider provider) throws InterruptedException {
-        new KeptRules(clusterContext).complete(provider);
+        keptRules.complete(provider);
         if (JOIN.equals(creation.beginning().get(Finish.KEY))) {
-            new SiteRules(clusterContext).admit(provider, provider.sites(creation.request()));
+            siteRules.admit(provider, provider.sites(creation.request()));
         }
     }
 
@@ -293,7 +310,7 @@ public final class CreationOperations {
         if (!type.can(Capability.HOST_KEYS) || creation.hasKeylessCalls()) {
             return told;
         }
-        Secret secret = new WorkspaceWiring(clusterContext).keys().sshPrivateKey();
+        Secret secret = keys.sshPrivateKey();
         return new HostKeyBoot(told, secret, type.mostUserDataBytes());
     }
 
@@ -307,8 +324,8 @@ public final class CreationOperations {
             throws InterruptedException {
         try (MachineProvider provider = open(creation)) {
             Collection<Machine> gone = new Rollback(context(provider), creation, spared).run();
-            new MachineHostKeys(clusterContext.cluster()).forget(gone);
-            new SiteRules(clusterContext).follow();
+            new MachineHostKeys(cluster).forget(gone);
+            siteRules.follow();
             return gone;
         }
     }
@@ -339,13 +356,12 @@ public final class CreationOperations {
     }
 
     private MachineProvider open(Creation creation) {
-        String name =
-                creation.beginning().getOrDefault("provider", clusterContext.config().driver());
-        return clusterContext.providers().open(name, options(creation), progress);
+        String name = creation.beginning().getOrDefault("provider", providers.config().driver());
+        return providers.open(name, options(creation), progress);
     }
 
     /// Refuses creations whose machines join by themselves: their user data still has placeholders.
-    private static FirstBoot asWritten(Creation creation) {
+    public static FirstBoot asWritten(Creation creation) {
         return JOIN.equals(creation.beginning().get(Finish.KEY))
                 ? _ -> {
                     throw new BeltException.Conflict(
@@ -382,10 +398,10 @@ public final class CreationOperations {
         return new CreationContext(
                 provider,
                 ledger,
-                clusterContext.providers().around(progress),
+                providers.around(progress),
                 progress,
-                clusterContext.interrupts(),
-                clusterContext.limits().parallel(),
-                clusterContext.limits().timeout());
+                stop,
+                limits.parallel(),
+                limits.timeout());
     }
 }

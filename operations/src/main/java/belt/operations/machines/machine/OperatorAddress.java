@@ -4,11 +4,12 @@ import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
@@ -64,10 +65,26 @@ public final class OperatorAddress {
     /// @param by the source, or why there is none
     public record Seen(List<String> ranges, String by) {}
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final ClusterSsh ssh;
+    private final Environment environment;
+    private final Prompt prompt;
+    private final Reporter out;
 
-    public OperatorAddress(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
+    public OperatorAddress(
+            ClusterState cluster,
+            ClusterProviders providers,
+            ClusterSsh ssh,
+            Environment environment,
+            Prompt prompt,
+            Reporter out) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.ssh = ssh;
+        this.environment = environment;
+        this.prompt = prompt;
+        this.out = out;
     }
 
     /// An order with the addresses that may reach SSH and the API of a cluster's first machines in its options.
@@ -107,24 +124,22 @@ public final class OperatorAddress {
 
     private void openToEverybody(Seen seen) {
         try {
-            clusterContext
-                    .prompt()
-                    .confirm(
-                            "nobody could tell your address ("
-                                    + seen.by()
-                                    + "). Open SSH and the Docker API of all machines of "
-                                    + clusterContext.cluster().name()
-                                    + " to everybody ("
-                                    + String.join(", ", EVERYBODY)
-                                    + ")?",
-                            Risk.EXPOSE);
+            prompt.confirm(
+                    "nobody could tell your address ("
+                            + seen.by()
+                            + "). Open SSH and the Docker API of all machines of "
+                            + cluster.name()
+                            + " to everybody ("
+                            + String.join(", ", EVERYBODY)
+                            + ")?",
+                    Risk.EXPOSE);
         } catch (BeltException.Refused e) {
             throw e.withRemedy("belt cluster update " + OPTION + "=YOUR-ADDRESS");
         }
     }
 
     private void say(String line) {
-        clusterContext.out().say(line);
+        out.say(line);
     }
 
     /// `192.0.2.7/32, as node1 sees you`.
@@ -148,7 +163,7 @@ public final class OperatorAddress {
     }
 
     private List<Machine> own(ProviderType type) {
-        return clusterContext.cluster().inventory().machines().stream()
+        return cluster.inventory().machines().stream()
                 .filter(machine -> machine.provider().equals(type.name()))
                 .toList();
     }
@@ -159,7 +174,6 @@ public final class OperatorAddress {
             return;
         }
         Map<String, String> said = Map.of(OPTION, String.join(",", ranges));
-        ClusterState cluster = clusterContext.cluster();
         ClusterConfig config = cluster.config();
         if (Providers.recorded(config.driver()).equals(type.name())) {
             cluster.save(config.with(config.driver(), said));
@@ -189,20 +203,14 @@ public final class OperatorAddress {
         if (endpoint != null && isPrivate(endpoint)) {
             return towards(endpoint);
         }
-        clusterContext
-                .providers()
-                .open(type.name(), options)
-                .close(); // without credentials no third party is asked
-        return seenByService(clusterContext.environment().env().get(SERVICE));
+        providers.open(type.name(), options).close(); // without credentials no third party is asked
+        return seenByService(environment.env().get(SERVICE));
     }
 
     private ProviderContext context(Map<String, String> options) {
         var own = new LinkedHashMap<>(options);
         own.remove(ClusterProviders.ACCOUNT);
-        return ProviderContext.of(
-                        clusterContext.cluster().name(),
-                        clusterContext.cluster().folder(),
-                        clusterContext.providers().around())
+        return ProviderContext.of(cluster.name(), cluster.folder(), providers.around())
                 .withOptions(own)
                 .withCredentials(Credentials.none());
     }
@@ -213,7 +221,7 @@ public final class OperatorAddress {
         if (asked.isEmpty()) {
             return Optional.empty();
         }
-        SshClient client = new AccessWiring(clusterContext).ssh().clientForKnown(asked);
+        SshClient client = ssh.clientForKnown(asked);
         List<Fanout.Job<String>> jobs =
                 asked.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> seenBy(client, each)))
@@ -228,7 +236,7 @@ public final class OperatorAddress {
                     }
                 }
                 case Outcome.Failed<String>(var node, var problem) ->
-                        clusterContext.out().detail(node + ": " + problem.getMessage());
+                        out.detail(node + ": " + problem.getMessage());
             }
         }
         return Optional.empty();

@@ -2,7 +2,7 @@ package belt.operations.machines.machine;
 
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.OperateProblem;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,10 +30,10 @@ final class PackageInstaller {
                     Path.of("/etc/rc5.d"),
                     Path.of("/etc/rc6.d"));
 
-    private final Invocation invocation;
+    private final Reporter out;
 
-    PackageInstaller(Invocation invocation) {
-        this.invocation = invocation;
+    PackageInstaller(Reporter out) {
+        this.out = out;
     }
 
     /// @throws BeltException.OperationFailed if apt-get does not succeed; its last lines are the detail
@@ -71,15 +71,11 @@ final class PackageInstaller {
             builder.environment().put("DEBIAN_FRONTEND", "noninteractive");
             builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
             Process process = builder.start();
-            try (var out = process.inputReader(StandardCharsets.UTF_8)) {
-                out.lines()
+            try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+                output.lines()
                         .filter(line -> line.startsWith("Setting up"))
                         .forEach(line ->
-                                invocation
-                                        .out()
-                                        .say(
-                                                line.replaceFirst(
-                                                        "Setting up (\\S+).*", "installed $1")));
+                                out.say(line.replaceFirst("Setting up (\\S+).*", "installed $1")));
             }
             return process.waitFor() == 0;
         } catch (IOException e) {

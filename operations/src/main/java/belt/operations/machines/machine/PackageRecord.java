@@ -2,7 +2,7 @@ package belt.operations.machines.machine;
 
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.OperateProblem;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +14,9 @@ import java.util.TreeSet;
 ///
 /// @param file one package a line
 public record PackageRecord(Path file) {
-    public static PackageRecord of(Invocation invocation) {
+    public static PackageRecord of(Environment environment) {
         return new PackageRecord(
-                invocation.environment().xdg("XDG_STATE_HOME", ".local/state").resolve("packages"));
+                environment.xdg("XDG_STATE_HOME", ".local/state").resolve("packages"));
     }
 
     public List<String> packages() {

@@ -2,7 +2,7 @@ package belt.operations.machines.machine;
 
 import belt.core.StopRequest;
 import belt.operations.workspace.invocation.FailLimit;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,22 +26,18 @@ public record Rollout(
     }
 
     /// For changes: they end after the first group with a failure, unless a limit says otherwise.
-    public static Rollout careful(Invocation invocation) {
-        return of(invocation, true);
+    public static Rollout careful(Limits limits, StopRequest stop) {
+        return of(limits, stop, true);
     }
 
     /// For what the operator wants done everywhere: a failure ends it only if a limit says so.
-    public static Rollout everywhere(Invocation invocation) {
-        return of(invocation, false);
+    public static Rollout everywhere(Limits limits, StopRequest stop) {
+        return of(limits, stop, false);
     }
 
-    private static Rollout of(Invocation invocation, boolean careful) {
+    private static Rollout of(Limits limits, StopRequest stop, boolean careful) {
         return new Rollout(
-                invocation.limits().canary(),
-                Math.max(1, invocation.limits().parallel()),
-                invocation.limits().failures(),
-                careful,
-                invocation.interrupts());
+                limits.canary(), Math.max(1, limits.parallel()), limits.failures(), careful, stop);
     }
 
     /// Works on groups sequentially.

@@ -4,7 +4,7 @@ import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
@@ -13,6 +13,7 @@ import belt.provider.MachineState;
 import belt.provider.Selection;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,12 +21,23 @@ import java.util.Map;
 
 /// Polls until machines reach the requested state: a cloud accepts a request, replies, and begins then. Without it
 /// `stop` and the record would call a running machine stopped. One listing a poll, not a call a machine.
-///
-/// @param clusterContext whose machines
-/// @param progress where the waiting is shown
-record StateWaiter(ClusterContext clusterContext, Progress progress) {
+public final class StateWaiter {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
+
+    private final ClusterProviders providers;
+    private final InstantSource clock;
+    private final Duration timeout;
+    private final Progress progress;
+
+    /// @param progress where the waiting is shown
+    public StateWaiter(
+            ClusterProviders providers, InstantSource clock, Duration timeout, Progress progress) {
+        this.providers = providers;
+        this.clock = clock;
+        this.timeout = timeout;
+        this.progress = progress;
+    }
 
     /// @param wanted the state to wait for
     /// @param asked the outcomes of the requests
@@ -44,7 +56,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
             }
         }
         var settled = new HashMap<String, Machine>();
-        Instant end = now().plus(clusterContext.limits().timeout());
+        Instant end = now().plus(timeout);
         for (Duration pause = FIRST; !open.isEmpty(); pause = longer(pause)) {
             for (Machine seen : provider.list(Selection.cluster())) {
                 boolean done = seen.state() == wanted || seen.state() == MachineState.FAILED;
@@ -57,11 +69,10 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
             }
             String names =
                     String.join(", ", open.values().stream().map(Machine::name).sorted().toList());
-            clusterContext
-                    .providers()
+            providers
                     .around(progress)
                     .waiting()
-                    .pause(pause, names + " to be " + MachineOperations.word(wanted));
+                    .pause(pause, names + " to be " + MachinePower.word(wanted));
         }
         return outcomes(asked, wanted, open, settled);
     }
@@ -95,7 +106,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
                     OperateProblem.WAIT,
                     node
                             + " is failed, not "
-                            + MachineOperations.word(wanted)
+                            + MachinePower.word(wanted)
                             + (reason == null ? "" : ": " + reason));
         }
         var late =
@@ -103,9 +114,9 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
                         OperateProblem.WAIT,
                         node
                                 + " is not "
-                                + MachineOperations.word(wanted)
+                                + MachinePower.word(wanted)
                                 + " after "
-                                + Durations.text(clusterContext.limits().timeout()));
+                                + Durations.text(timeout));
         late.withDetail("the provider took the request and continues it");
         return wanted == MachineState.STOPPED
                 ? late.withRemedy("belt machine kill " + node)
@@ -118,6 +129,6 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
     }
 
     private Instant now() {
-        return clusterContext.environment().clock().instant();
+        return clock.instant();
     }
 }

@@ -1,18 +1,18 @@
 package belt.operations.machines.node;
 
 import belt.core.shell.ShellScript;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,19 +30,27 @@ public final class EngineMove {
 
     private static final String RESTART = "systemctl daemon-reload && systemctl restart docker";
 
-    private EngineMove() {}
+    private final ClusterState cluster;
+    private final ClusterSsh ssh;
+    private final InstantSource clock;
+    private final Prompt prompt;
+
+    public EngineMove(ClusterState cluster, ClusterSsh ssh, InstantSource clock, Prompt prompt) {
+        this.cluster = cluster;
+        this.ssh = ssh;
+        this.clock = clock;
+        this.prompt = prompt;
+    }
 
     /// Moves the engines of imported machines that occupy the port, once the operator agrees: it restarts them.
     ///
     /// @return the names of machines whose engine was moved
-    public static List<String> run(
-            Invocation invocation, ClusterContext clusterContext, List<Machine> machines)
-            throws InterruptedException {
+    public List<String> run(List<Machine> machines) throws InterruptedException {
         var moved = new ArrayList<String>();
         for (Machine machine : machines) {
             boolean imported = machine.labels().containsKey(MachineLabels.IMPORTED);
-            if (imported && !Nodes.isNode(clusterContext.cluster(), machine)) {
-                if (move(invocation, clusterContext, machine)) {
+            if (imported && !Nodes.isNode(cluster, machine)) {
+                if (move(machine)) {
                     moved.add(machine.name());
                 }
             }
@@ -50,26 +58,21 @@ public final class EngineMove {
         return List.copyOf(moved);
     }
 
-    private static boolean move(
-            Invocation invocation, ClusterContext clusterContext, Machine machine)
-            throws InterruptedException {
-        var client = new AccessWiring(clusterContext).ssh().client(List.of(machine));
+    private boolean move(Machine machine) throws InterruptedException {
+        var client = ssh.client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (!session.run(RemoteCommand.of(CHECK_SCRIPT).root()).ok()) {
                 return false;
             }
             var onlyBasics = new FactsReader.Request(List.of(), List.of(), List.of(), List.of());
-            HostFacts facts =
-                    new FactsReader(invocation.environment().clock()).read(session, onlyBasics);
+            HostFacts facts = new FactsReader(clock).read(session, onlyBasics);
             if (facts.engine().traits().contains(HostFacts.EngineTrait.IN_SWARM)) {
                 return false; // provisioning refuses it, and a restart would end its tasks
             }
-            invocation
-                    .prompt()
-                    .confirm(
-                            "The engine of "
-                                    + machine.name()
-                                    + " listens on 2376, where beltd is to answer. Move it to its socket, which restarts it?");
+            prompt.confirm(
+                    "The engine of "
+                            + machine.name()
+                            + " listens on 2376, where beltd is to answer. Move it to its socket, which restarts it?");
             session.require(
                     "take the addresses out of " + FILE,
                     RemoteCommand.of(List.of("sh", "-c", EDIT, "sh", FILE)).root());

@@ -3,13 +3,12 @@ package belt.operations.machines.node;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.NodeAddresses;
@@ -17,13 +16,32 @@ import belt.provision.NodeProvisioner.Provisioned;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Tells nodes where the managers of other sites are. A cloud gives a machine another public address with each start; a node
 /// that knows only former ones, or was off meanwhile, cannot learn the new ones from the cluster.
-///
-/// @param clusterContext the cluster
-record ManagerNews(ClusterContext clusterContext) {
+public final class ManagerNews {
+
+    private final ClusterState cluster;
+    private final Apis apis;
+    private final Supplier<NodeProvisioning> provisioning;
+    private final Reporter out;
+    private final int parallel;
+
+    public ManagerNews(
+            ClusterState cluster,
+            Apis apis,
+            Supplier<NodeProvisioning> provisioning,
+            Reporter out,
+            int parallel) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.provisioning = provisioning;
+        this.out = out;
+        this.parallel = parallel;
+    }
+
     /// Tells the members that were just provisioned, and all nodes if one of those is a manager with a new public address. A
     /// node that cannot be told is reported.
     void after(List<Outcome<Provisioned>> outcomes) throws InterruptedException {
@@ -34,16 +52,15 @@ record ManagerNews(ClusterContext clusterContext) {
                 members.put(name, done.addresses());
             }
         }
-        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        ClusterSites sites = ClusterSites.of(cluster);
         if (members.isEmpty() || !sites.several()) {
             return;
         }
         List<Machine> running =
-                Nodes.all(clusterContext.cluster()).stream()
+                Nodes.all(cluster).stream()
                         .filter(each -> each.state() == MachineState.ACTIVE)
                         .toList();
-        Apis apis = new AccessWiring(clusterContext).apis();
-        List<ManagerPlace> managers = managers(apis, sites, running);
+        List<ManagerPlace> managers = managers(sites, running);
         List<String> moved =
                 managers.stream()
                         .map(ManagerPlace::name)
@@ -58,28 +75,26 @@ record ManagerNews(ClusterContext clusterContext) {
                                                 !manager.site().equals(sites.network(each).site())))
                         .toList();
         boolean allMoved = !moved.isEmpty() && moved.size() == managers.size();
-        List<Machine> silent = tell(apis, sites, managers, told, false);
+        List<Machine> silent = tell(sites, managers, told, false);
         List<Machine> withoutApi =
                 silent.stream().filter(each -> !members.containsKey(each.name())).toList();
         if (allMoved && !withoutApi.isEmpty()) {
             // provisioning brings back an API that is silent, and ends here again
-            new NodeProvisioning(clusterContext, Progress.NONE)
-                    .keepingVersions(true)
-                    .provision(withoutApi);
-            tell(apis, sites, managers, withoutApi, true);
+            provisioning.get().keepingVersions(true).provision(withoutApi);
+            tell(sites, managers, withoutApi, true);
         }
     }
 
     /// Without a leader the machines are asked one by one what they are.
-    private List<ManagerPlace> managers(Apis apis, ClusterSites sites, List<Machine> running)
+    private List<ManagerPlace> managers(ClusterSites sites, List<Machine> running)
             throws InterruptedException {
         try {
             Apis.Reached manager = apis.manager();
             if (!manager.standing().leaderless()) {
-                return ManagerPlace.of(clusterContext.cluster(), manager.client().nodes().list());
+                return ManagerPlace.of(cluster, manager.client().nodes().list());
             }
         } catch (BeltException e) {
-            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+            out.detail("the cluster does not answer: " + e.getMessage());
         }
         return apis.answering(running).stream()
                 .filter(Apis.Reached::manager)
@@ -104,11 +119,7 @@ record ManagerNews(ClusterContext clusterContext) {
     /// @param last whether nothing else will be tried
     /// @return those that were not told
     private List<Machine> tell(
-            Apis apis,
-            ClusterSites sites,
-            List<ManagerPlace> managers,
-            List<Machine> machines,
-            boolean last)
+            ClusterSites sites, List<ManagerPlace> managers, List<Machine> machines, boolean last)
             throws InterruptedException {
         List<Fanout.Job<Machine>> jobs =
                 machines.stream()
@@ -128,7 +139,7 @@ record ManagerNews(ClusterContext clusterContext) {
                                         }))
                         .toList();
         var failed = new HashMap<String, String>();
-        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(parallel).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 failed.put(
                         name,
@@ -137,9 +148,9 @@ record ManagerNews(ClusterContext clusterContext) {
         }
         failed.forEach((name, line) -> {
             if (last) {
-                clusterContext.out().warn(line + "; belt repair " + name + " does that");
+                out.warn(line + "; belt repair " + name + " does that");
             } else {
-                clusterContext.out().detail(line);
+                out.detail(line);
             }
         });
         return machines.stream().filter(each -> failed.containsKey(each.name())).toList();

@@ -5,7 +5,6 @@ import belt.core.NaturalOrder;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Environment;
-import belt.operations.workspace.invocation.Invocation;
 import belt.provider.CreatePlan;
 import belt.provision.NodeSpec;
 import belt.provision.problem.ProvisionProblem;
@@ -51,12 +50,12 @@ public final class NodeBundles implements NodeSpec.BundleSource {
                 environment.variable(VERSION));
     }
 
-    /// An invocation whose nodes get this version of beltd.
+    /// An environment in which nodes get this version of beltd.
     ///
     /// @throws BeltException.NotFound if there is no bundle of it
-    public static Invocation withVersion(Invocation invocation, String version) {
-        Invocation changed = invocation.with(invocation.environment().with(VERSION, version));
-        requireAny(changed.environment());
+    public static Environment withVersion(Environment environment, String version) {
+        Environment changed = environment.with(VERSION, version);
+        requireAny(changed);
         return changed;
     }
 

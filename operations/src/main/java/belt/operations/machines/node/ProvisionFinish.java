@@ -1,11 +1,9 @@
 package belt.operations.machines.node;
 
 import belt.core.Outcome;
-import belt.operations.Progress;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.NodeProvisioner;
 import java.util.ArrayList;
@@ -16,12 +14,17 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// Makes nodes of machines over SSH: engine, certificates, bundle, kernel settings, beltd.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-public record ProvisionFinish(ClusterContext clusterContext, Progress progress) implements Finish {
+public final class ProvisionFinish implements Finish {
     /// Its word in the journal.
     public static final String WORD = "provision";
+
+    public static final Stage GOAL = Stage.READY;
+
+    private final NodeProvisioning provisioning;
+
+    public ProvisionFinish(NodeProvisioning provisioning) {
+        this.provisioning = provisioning;
+    }
 
     @Override
     public Map<String, String> details() {
@@ -30,7 +33,7 @@ public record ProvisionFinish(ClusterContext clusterContext, Progress progress) 
 
     @Override
     public Stage goal() {
-        return Stage.READY;
+        return GOAL;
     }
 
     @Override
@@ -39,8 +42,7 @@ public record ProvisionFinish(ClusterContext clusterContext, Progress progress) 
         Map<String, Machine> byName =
                 machines.stream().collect(Collectors.toMap(Machine::name, each -> each));
         var outcomes = new ArrayList<Outcome<Machine>>();
-        for (var outcome :
-                new NodeProvisioning(clusterContext, progress).withLog(log).provision(machines)) {
+        for (var outcome : provisioning.withLog(log).provision(machines)) {
             outcomes.add(
                     switch (outcome) {
                         case Outcome.Done<NodeProvisioner.Provisioned>(var node, _) ->

@@ -2,10 +2,9 @@ package belt.operations.machines.node;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.core.StopRequest;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.KernelTuning;
 import belt.provision.SysctlProfile;
@@ -17,14 +16,33 @@ import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
 import belt.templates.NodeFileRenderer;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 
 /// Compares and changes the kernel values of machines, many in parallel. Every change is read back.
-///
-/// @param clusterContext the cluster
-/// @param profile the wanted values
-public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
+public final class Tuning {
+
+    private final ClusterSsh ssh;
+    private final InstantSource clock;
+    private final StopRequest stop;
+    private final int parallel;
+    private final SysctlProfile profile;
+
+    /// @param profile the wanted values
+    public Tuning(
+            ClusterSsh ssh,
+            InstantSource clock,
+            StopRequest stop,
+            int parallel,
+            SysctlProfile profile) {
+        this.ssh = ssh;
+        this.clock = clock;
+        this.stop = stop;
+        this.parallel = parallel;
+        this.profile = profile;
+    }
+
     /// What is done on a machine, over a session.
     @FunctionalInterface
     private interface Work {
@@ -35,7 +53,7 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
     ///
     /// @return one outcome a machine
     public List<Outcome<TunedNode>> read(Collection<Machine> machines) throws InterruptedException {
-        return onEach(machines, ssh().reader(machines), Progress.NONE, this::look);
+        return onEach(machines, ssh.reader(machines), Progress.NONE, this::look);
     }
 
     /// Writes the drop-in, and sets what differs.
@@ -45,7 +63,7 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
             throws InterruptedException {
         return onEach(
                 machines,
-                ssh().client(machines),
+                ssh.client(machines),
                 progress,
                 (node, session) -> {
                     var renderer = new NodeFileRenderer();
@@ -61,7 +79,7 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
             throws InterruptedException {
         return onEach(
                 machines,
-                ssh().client(machines),
+                ssh.client(machines),
                 progress,
                 (node, session) -> {
                     HostFacts before = facts(session);
@@ -82,7 +100,6 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
                         .map(machine ->
                                 new Fanout.Job<>(machine.name(), () -> one(client, machine, work)))
                         .toList();
-        int parallel = clusterContext.limits().parallel();
         return new Fanout(parallel)
                 .run(
                         jobs,
@@ -113,16 +130,10 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
     }
 
     private HostFacts facts(SshSession session) throws InterruptedException {
-        var clock = clusterContext.environment().clock();
         return new FactsReader(clock).read(session, KernelTuning.request());
     }
 
     private void carryOut(SshSession session, Plan plan) throws InterruptedException {
-        new StepRunner(BundleCarrier.upload())
-                .run(session, plan, _ -> {}, clusterContext.interrupts());
-    }
-
-    private ClusterSsh ssh() {
-        return new AccessWiring(clusterContext).ssh();
+        new StepRunner(BundleCarrier.upload()).run(session, plan, _ -> {}, stop);
     }
 }

@@ -3,10 +3,11 @@ package belt.operations.machines.node;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.access.AccessWiring;
+import belt.core.StopRequest;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.WireGuardPackages;
@@ -17,51 +18,69 @@ import belt.provision.ssh.SshSession;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
+import java.time.InstantSource;
 import java.util.List;
 
 /// Installs WireGuard on nodes that were provisioned while their cluster had one site. Nothing else on them is changed.
-///
-/// @param clusterContext the cluster
-public record WireGuardSetup(ClusterContext clusterContext) {
+public final class WireGuardSetup {
+
+    private final ClusterState cluster;
+    private final ClusterSsh ssh;
+    private final InstantSource clock;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final int parallel;
+
+    public WireGuardSetup(
+            ClusterState cluster,
+            ClusterSsh ssh,
+            InstantSource clock,
+            Reporter out,
+            StopRequest stop,
+            int parallel) {
+        this.cluster = cluster;
+        this.ssh = ssh;
+        this.clock = clock;
+        this.out = out;
+        this.stop = stop;
+        this.parallel = parallel;
+    }
+
     /// On every node that runs; a stopped one gets it with its start. A node that fails is reported: it continues working
     /// within its site.
     public void run() throws InterruptedException {
         List<Machine> nodes =
-                Nodes.all(clusterContext.cluster()).stream()
+                Nodes.all(cluster).stream()
                         .filter(each ->
                                 each.state() == MachineState.ACTIVE && !each.addresses().isEmpty())
                         .toList();
-        SshClient ssh = new AccessWiring(clusterContext).ssh().client(nodes);
+        SshClient client = ssh.client(nodes);
         List<Fanout.Job<List<String>>> jobs =
                 nodes.stream()
-                        .map(each -> new Fanout.Job<>(each.name(), () -> install(ssh, each)))
+                        .map(each -> new Fanout.Job<>(each.name(), () -> install(client, each)))
                         .toList();
-        for (Outcome<List<String>> outcome :
-                new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+        for (Outcome<List<String>> outcome : new Fanout(parallel).run(jobs)) {
             switch (outcome) {
-                case Outcome.Done<List<String>>(_, var notes) ->
-                        notes.forEach(clusterContext.out()::warn);
+                case Outcome.Done<List<String>>(_, var notes) -> notes.forEach(out::warn);
                 case Outcome.Failed<List<String>>(var name, var problem) -> warn(name, problem);
             }
         }
     }
 
     private void warn(String name, BeltException problem) {
-        clusterContext
-                .out()
-                .warn(
-                        name
-                                + " may lack WireGuard, which it needs for other sites: "
-                                + problem.getMessage()
-                                + "; belt repair "
-                                + name
-                                + " installs it");
+        out.warn(
+                name
+                        + " may lack WireGuard, which it needs for other sites: "
+                        + problem.getMessage()
+                        + "; belt repair "
+                        + name
+                        + " installs it");
     }
 
-    private List<String> install(SshClient ssh, Machine machine) throws InterruptedException {
-        try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
+    private List<String> install(SshClient client, Machine machine) throws InterruptedException {
+        try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             HostFacts facts =
-                    new FactsReader(clusterContext.environment().clock())
+                    new FactsReader(clock)
                             .read(
                                     session,
                                     new FactsReader.Request(
@@ -71,8 +90,7 @@ public record WireGuardSetup(ClusterContext clusterContext) {
                             machine.name(),
                             WireGuardPackages.step(facts).stream().toList(),
                             List.of());
-            return new StepRunner(BundleCarrier.upload())
-                    .run(session, plan, _ -> {}, clusterContext.interrupts());
+            return new StepRunner(BundleCarrier.upload()).run(session, plan, _ -> {}, stop);
         }
     }
 }

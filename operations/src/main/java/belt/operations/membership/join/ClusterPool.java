@@ -10,10 +10,12 @@ import belt.core.Outcome;
 import belt.net.Cidr;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineNetwork;
@@ -31,13 +33,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Keeps a cluster's networks apart from the addresses that its machines and its operator have.
-///
-/// @param clusterContext the cluster
-public record ClusterPool(ClusterContext clusterContext) {
+public final class ClusterPool {
     private static final int MAX_ASKED = 32;
 
     /// No VPC is larger.
     private static final String MAX_VPC = "/16";
+
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Reporter out;
+
+    public ClusterPool(ClusterState cluster, ClusterProviders providers, Reporter out) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.out = out;
+    }
 
     /// The pool for a cluster that begins on a machine.
     ///
@@ -56,20 +66,18 @@ public record ClusterPool(ClusterContext clusterContext) {
         for (Machine machine : samples) {
             others.addAll(vpc(machine));
         }
-        others.addAll(addresses(clusterContext.cluster().inventory().machines()));
+        others.addAll(addresses(cluster.inventory().machines()));
         others.addAll(operator(first, node));
         others.addAll(asked(apis, samples.subList(1, samples.size())));
         var choice = new PoolChoice(host(first, node), others);
         PoolRequest chosen = choice.choose(wanted, remedy);
         if (!chosen.equals(wanted)) {
             String why = choice.obstacle().orElseThrow().toString();
-            clusterContext
-                    .out()
-                    .say(
-                            "networks get their addresses from "
-                                    + chosen.ranges().getFirst()
-                                    + ": the usual pool has "
-                                    + why);
+            out.say(
+                    "networks get their addresses from "
+                            + chosen.ranges().getFirst()
+                            + ": the usual pool has "
+                            + why);
         }
         return chosen;
     }
@@ -77,7 +85,7 @@ public record ClusterPool(ClusterContext clusterContext) {
     /// The machines whose surroundings may differ: every own server, and one of each other site.
     private List<Machine> samples(Machine first) {
         var seen = new HashSet<String>();
-        return Stream.concat(Stream.of(first), Nodes.all(clusterContext.cluster()).stream())
+        return Stream.concat(Stream.of(first), Nodes.all(cluster).stream())
                 .filter(each ->
                         seen.add(
                                 Nodes.isExternal(each)
@@ -98,13 +106,13 @@ public record ClusterPool(ClusterContext clusterContext) {
                         List.of(machine.name()),
                         MachineSpec.of(machine.size(), "").withRegion(machine.region()));
         List<Site> sites = List.of();
-        try (MachineProvider provider = clusterContext.providers().open(machine.provider())) {
+        try (MachineProvider provider = providers.open(machine.provider())) {
             sites =
                     provider.sites(request).stream()
                             .filter(site -> site.name().equals(network.site()))
                             .toList();
         } catch (BeltException e) {
-            clusterContext.out().detail(machine.provider() + ": " + e.getMessage());
+            out.detail(machine.provider() + ": " + e.getMessage());
         }
         // one that was named for these machines alone is not among the provider's answers
         return UsedRange.of(
@@ -119,7 +127,7 @@ public record ClusterPool(ClusterContext clusterContext) {
 
     /// The addresses of machines, as far as the inventory has them.
     public List<UsedRange> addresses(Collection<Machine> machines) {
-        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        ClusterSites sites = ClusterSites.of(cluster);
         var used = new ArrayList<UsedRange>();
         for (Machine machine : machines) {
             var texts = new ArrayList<>(machine.addresses());
@@ -176,16 +184,16 @@ public record ClusterPool(ClusterContext clusterContext) {
         if (wanted.equals(PoolRequest.NONE)) {
             return;
         }
-        ClusterSummary cluster = manager.cluster().inspect();
-        List<Cidr> ranges = cluster.addressPool().stream().map(Cidr::parse).toList();
-        int mask = cluster.subnetSize();
+        ClusterSummary existing = manager.cluster().inspect();
+        List<Cidr> ranges = existing.addressPool().stream().map(Cidr::parse).toList();
+        int mask = existing.subnetSize();
         boolean sameRanges =
                 wanted.ranges().isEmpty() || Set.copyOf(ranges).equals(Set.copyOf(wanted.ranges()));
         if (!sameRanges || wanted.maskLength().orElse(mask) != mask) {
             throw new BeltException.Conflict(
                             SwarmProblem.POOL_FIXED,
                             "cluster "
-                                    + clusterContext.cluster().name()
+                                    + cluster.name()
                                     + " has the address pool "
                                     + new PoolRequest(ranges, OptionalInt.of(mask))
                                     + ", and cannot change to "
@@ -203,10 +211,10 @@ public record ClusterPool(ClusterContext clusterContext) {
                 used.stream()
                         .filter(each -> each.range().overlaps(subnet.range()))
                         .findFirst()
-                        .ifPresent(each -> clusterContext.out().warn(warning(subnet, each)));
+                        .ifPresent(each -> out.warn(warning(subnet, each)));
             }
         } catch (BeltException e) {
-            clusterContext.out().detail("the networks were not compared: " + e.getMessage());
+            out.detail("the networks were not compared: " + e.getMessage());
         }
     }
 

@@ -1,44 +1,65 @@
 package belt.operations.membership.join;
 
-import belt.operations.Progress;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
+import belt.operations.machines.creation.Stage;
 import belt.operations.machines.machine.BareFinish;
 import belt.operations.machines.node.ProvisionFinish;
-import belt.operations.workspace.cluster.ClusterContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Chooses how creations end.
-///
-/// @param clusterContext the cluster
-/// @param progress shows it
-public record Finishes(ClusterContext clusterContext, Progress progress) {
-    /// For a new creation.
-    public Finish of(boolean bare) {
-        return bare ? new BareFinish() : new ProvisionFinish(clusterContext, progress);
+public final class Finishes {
+    private final Supplier<ProvisionFinish> provision;
+    private final Function<JoinRole, JoinFinish> join;
+
+    public Finishes(Supplier<ProvisionFinish> provision, Function<JoinRole, JoinFinish> join) {
+        this.provision = provision;
+        this.join = join;
     }
 
-    /// The first-boot user data for a creation's machines.
-    public FirstBoot firstBoot(Creation creation) {
-        return JoinFinish.of(creation.beginning(), clusterContext, progress)
-                .map(JoinFinish::firstBoot)
-                .orElse(FirstBoot.asWritten());
+    /// For a new creation.
+    public Finish of(boolean bare) {
+        return bare ? new BareFinish() : provision.get();
     }
 
     /// For an interrupted creation: as its first line says.
     public Finish of(Creation creation) {
-        Map<String, String> beginning = creation.beginning();
-        Optional<JoinFinish> join = JoinFinish.of(beginning, clusterContext, progress);
-        if (join.isPresent()) {
-            return join.get();
-        }
+        Optional<JoinFinish> joining = findJoin(creation.beginning());
+        return joining.isPresent() ? joining.get() : of(isBare(creation.beginning()));
+    }
+
+    /// The first-boot user data for a creation's machines.
+    public FirstBoot firstBoot(Creation creation) {
+        return findJoin(creation.beginning())
+                .map(JoinFinish::firstBoot)
+                .orElse(FirstBoot.asWritten());
+    }
+
+    /// Empty unless a creation's first line says that its machines join by themselves.
+    public Optional<JoinFinish> findJoin(Map<String, String> beginning) {
+        return JoinFinish.findRole(beginning).map(join);
+    }
+
+    /// The stage that a creation's machines have to reach.
+    static Stage goal(Creation creation) {
+        return JoinFinish.findRole(creation.beginning())
+                .map(JoinFinish::goal)
+                .orElseGet(() ->
+                        isBare(creation.beginning())
+                                ? new BareFinish().goal()
+                                : ProvisionFinish.GOAL);
+    }
+
+    private static boolean isBare(Map<String, String> beginning) {
         return switch (beginning.getOrDefault(Finish.KEY, "")) {
-            case BareFinish.WORD -> new BareFinish();
-            case ProvisionFinish.WORD -> new ProvisionFinish(clusterContext, progress);
+            case BareFinish.WORD -> true;
+            case ProvisionFinish.WORD -> false;
             // older versions wrote no finish
-            default -> of(!beginning.getOrDefault("command", "").equals("create"));
+            default -> !beginning.getOrDefault("command", "").equals("create");
         };
     }
 }

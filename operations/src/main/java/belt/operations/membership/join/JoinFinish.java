@@ -7,20 +7,21 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.Site;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -40,31 +41,46 @@ public final class JoinFinish implements Finish {
     private static final String ROLE = "join.role";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Apis apis;
+    private final ClusterKeys keys;
+    private final InstantSource clock;
+    private final StopRequest stop;
+    private final Duration timeout;
     private final Progress progress;
     private final JoinRole role;
-    private final Apis apis;
     private @Nullable TicketBook tickets;
     private List<NodeSummary> lastSeen = List.of();
 
-    public JoinFinish(ClusterContext clusterContext, Progress progress, JoinRole role) {
-        this.clusterContext = clusterContext;
+    public JoinFinish(
+            ClusterState cluster,
+            ClusterProviders providers,
+            Apis apis,
+            ClusterKeys keys,
+            InstantSource clock,
+            StopRequest stop,
+            Duration timeout,
+            Progress progress,
+            JoinRole role) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.apis = apis;
+        this.keys = keys;
+        this.clock = clock;
+        this.stop = stop;
+        this.timeout = timeout;
         this.progress = progress;
         this.role = role;
-        this.apis = new AccessWiring(clusterContext).apis();
     }
 
-    /// The one that a creation's first line names.
-    public static Optional<JoinFinish> of(
-            Map<String, String> beginning, ClusterContext clusterContext, Progress progress) {
+    /// The role in a creation's first line; empty if its machines do not join by themselves.
+    static Optional<JoinRole> findRole(Map<String, String> beginning) {
         return WORD.equals(beginning.get(KEY))
                 ? Optional.of(
-                        new JoinFinish(
-                                clusterContext,
-                                progress,
-                                JoinRole.MANAGER.word().equals(beginning.get(ROLE))
-                                        ? JoinRole.MANAGER
-                                        : JoinRole.WORKER))
+                        JoinRole.MANAGER.word().equals(beginning.get(ROLE))
+                                ? JoinRole.MANAGER
+                                : JoinRole.WORKER)
                 : Optional.empty();
     }
 
@@ -75,6 +91,10 @@ public final class JoinFinish implements Finish {
 
     @Override
     public Stage goal() {
+        return goal(role);
+    }
+
+    static Stage goal(JoinRole role) {
         return role == JoinRole.MANAGER ? Stage.JOINED : Stage.READY;
     }
 
@@ -95,9 +115,7 @@ public final class JoinFinish implements Finish {
 
     private synchronized TicketBook tickets() {
         if (tickets == null) {
-            tickets =
-                    TicketBook.of(
-                            new WorkspaceWiring(clusterContext).keys(), () -> manager(), role);
+            tickets = TicketBook.of(keys, () -> manager(), role);
         }
         return tickets;
     }
@@ -120,22 +138,16 @@ public final class JoinFinish implements Finish {
         machines.forEach(machine -> left.put(machine.name(), machine));
         left.keySet().forEach(name -> progress.state(name, "boots and joins"));
         var outcomes = new ArrayList<Outcome<Machine>>();
-        StopRequest stop = clusterContext.interrupts();
-        Instant deadline =
-                clusterContext
-                        .environment()
-                        .clock()
-                        .instant()
-                        .plus(clusterContext.limits().timeout());
+        Instant deadline = clock.instant().plus(timeout);
         while (true) {
             stop.check();
             look(left, log, outcomes);
             if (left.isEmpty()) {
                 break;
             }
-            if (!clusterContext.environment().clock().instant().isBefore(deadline)) {
-                ClusterSites sites = ClusterSites.of(clusterContext.cluster());
-                List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), lastSeen);
+            if (!clock.instant().isBefore(deadline)) {
+                ClusterSites sites = ClusterSites.of(cluster);
+                List<ManagerPlace> managers = ManagerPlace.of(cluster, lastSeen);
                 left.values()
                         .forEach(machine ->
                                 outcomes.add(
@@ -146,8 +158,7 @@ public final class JoinFinish implements Finish {
                                                 log)));
                 return outcomes;
             }
-            clusterContext
-                    .providers()
+            providers
                     .around(progress)
                     .waiting()
                     .pause(POLL_INTERVAL, left.size() + " machines to join");
@@ -208,7 +219,7 @@ public final class JoinFinish implements Finish {
                                 JoinProblem.NOT_JOINED,
                                 machine.name()
                                         + " has not joined within "
-                                        + clusterContext.limits().timeout().toSeconds()
+                                        + timeout.toSeconds()
                                         + " s")
                         .withRemedy(
                                 "belt ssh " + machine.name() + " -- cat /var/log/belt/join.log");

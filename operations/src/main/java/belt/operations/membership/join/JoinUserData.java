@@ -6,15 +6,16 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.UserDataParts;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.machines.node.WireGuardSetup;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
@@ -33,16 +34,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prepares machines that join by themselves, before they are requested: managers that serve the node bundles, and the
 /// script for the machines' first boot.
-///
-/// @param clusterContext the cluster
-/// @param progress shows what takes time
-public record JoinUserData(ClusterContext clusterContext, Progress progress) {
+public final class JoinUserData {
     private static final List<String> ARCHITECTURES = List.of("x86_64", "aarch64");
+
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Apis apis;
+    private final ClusterSsh ssh;
+    private final Supplier<SiteSurvey> surveys;
+    private final WireGuardSetup wireGuard;
+    private final NodeBundles nodeBundles;
+    private final Progress progress;
+
+    /// @param progress shows what takes time
+    public JoinUserData(
+            ClusterState cluster,
+            ClusterProviders providers,
+            Apis apis,
+            ClusterSsh ssh,
+            Supplier<SiteSurvey> surveys,
+            WireGuardSetup wireGuard,
+            NodeBundles nodeBundles,
+            Progress progress) {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.apis = apis;
+        this.ssh = ssh;
+        this.surveys = surveys;
+        this.wireGuard = wireGuard;
+        this.nodeBundles = nodeBundles;
+        this.progress = progress;
+    }
 
     /// The operator's spec with the user data that makes machines join; it holds placeholders and no secret.
     ///
@@ -58,35 +86,31 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                     .missing(type)
                     .withRemedy("make the machines without --join, then belt join");
         }
-        ClusterClient manager = new AccessWiring(clusterContext).apis().manager().client();
+        ClusterClient manager = apis.manager().client();
         List<NodeBundle> bundles = bundles();
         List<NodeSummary> nodes = manager.nodes().list();
-        SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
+        SiteSurvey survey = surveys.get().withMembers(nodes);
         var labels = new ArrayList<>(NodeProvisioning.nodeLabels(spec.labels()));
         List<Site> sites;
-        try (MachineProvider provider =
-                clusterContext.providers().open(type.name(), options, progress)) {
+        try (MachineProvider provider = providers.open(type.name(), options, progress)) {
             sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
             provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
         }
         survey.require();
         if (survey.becomesSeveral()) {
             progress.note("installing WireGuard on the cluster's nodes");
-            new WireGuardSetup(clusterContext).run();
+            wireGuard.run();
         }
-        List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
+        List<ManagerPlace> managers = ManagerPlace.of(cluster, nodes);
         List<JoinScript.Manager> inOneSite =
                 manager.system().node().managers().stream().map(JoinScript.Manager::near).toList();
-        if (new AccessWiring(clusterContext)
-                .apis()
-                .findOwnNode()
-                .isEmpty()) { // else belt up has done it
+        if (apis.findOwnNode().isEmpty()) { // else belt up has done it
             shelve(nodes, bundles);
         }
         boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
         var script =
                 new JoinScript(
-                        clusterContext.cluster().name(),
+                        cluster.name(),
                         places(
                                 request,
                                 sites,
@@ -141,33 +165,32 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
 
     /// Gives the managers the bundles now, so that later machines need not wait for that.
     public void prepare() throws InterruptedException {
-        shelve(
-                new AccessWiring(clusterContext).apis().manager().client().nodes().list(),
-                bundles());
+        shelve(apis.manager().client().nodes().list(), bundles());
     }
 
     /// Those that joining machines may get.
     public List<NodeBundle> bundles() {
-        NodeBundles known = NodeBundles.of(clusterContext.environment());
-        return ARCHITECTURES.stream().flatMap(arch -> known.find(arch).stream()).toList();
+
+        return ARCHITECTURES.stream().flatMap(arch -> nodeBundles.find(arch).stream()).toList();
     }
 
     /// Copies the bundles to every manager that is a machine on record, so that any of them can serve them.
     private void shelve(List<NodeSummary> nodes, List<NodeBundle> bundles)
             throws InterruptedException {
         Map<String, Machine> byName =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .collect(Collectors.toMap(Machine::name, Function.identity()));
         List<Machine> managers =
                 nodes.stream()
                         .filter(NodeSummary::manager)
                         .flatMap(node -> Optional.ofNullable(byName.get(node.hostname())).stream())
                         .toList();
-        SshClient ssh = new AccessWiring(clusterContext).ssh().client(managers);
+        SshClient client = ssh.client(managers);
         Stream<Fanout.Job<Boolean>> jobs =
                 managers.stream()
                         .map(machine ->
-                                new Fanout.Job<>(machine.name(), () -> put(ssh, machine, bundles)));
+                                new Fanout.Job<>(
+                                        machine.name(), () -> put(client, machine, bundles)));
         List<Outcome<Boolean>> outcomes = new Fanout(4).run(jobs.toList());
         boolean any = outcomes.stream().anyMatch(each -> each instanceof Outcome.Done<Boolean>);
         for (Outcome<Boolean> outcome : outcomes) {
@@ -180,13 +203,13 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         }
     }
 
-    private boolean put(SshClient ssh, Machine machine, List<NodeBundle> bundles)
+    private boolean put(SshClient client, Machine machine, List<NodeBundle> bundles)
             throws InterruptedException {
         progress.note("laying the node bundle ready on " + machine.name());
-        try (var invocation = ssh.connect(ClusterSsh.target(machine))) {
-            invocation.requireRoot();
+        try (var session = client.connect(ClusterSsh.target(machine))) {
+            session.requireRoot();
             for (NodeBundle bundle : bundles) {
-                BundleCache.put(invocation, bundle);
+                BundleCache.put(session, bundle);
             }
             return true;
         }

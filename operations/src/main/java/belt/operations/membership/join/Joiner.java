@@ -10,75 +10,57 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
 import belt.model.Role;
-import belt.net.Cidr;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
+import belt.operations.access.api.Polling;
 import belt.operations.access.api.SwarmProblem;
-import belt.operations.machines.firewall.ManagerRules;
-import belt.operations.machines.firewall.SiteRules;
-import belt.operations.machines.node.WireGuardSetup;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Makes a cluster and joins nodes to it over the nodes' own APIs: the token is never on a command line.
+/// Joins nodes to a cluster over the nodes' own APIs: the token is never on a command line.
 public final class Joiner {
-    private Joiner() {}
+    private final ClusterState cluster;
+    private final Apis apis;
+    private final JoinNetwork network;
+    private final ClusterPool clusterPool;
+    private final ClusterSsh ssh;
+    private final Polling polling;
+    private final int parallel;
 
-    /// Makes a cluster of a machine, unless it is a manager already.
-    ///
-    /// @param remedy the command to try with an address pool that is free
-    /// @return the node's id
-    /// @throws BeltException.Conflict if it is a worker of some cluster, or the pool cannot be had
-    public static String init(
-            ClusterContext clusterContext,
-            Machine machine,
-            PoolRequest wanted,
-            Function<String, String> remedy)
-            throws InterruptedException {
-        Apis apis = new AccessWiring(clusterContext).apis();
-        ClusterClient client = apis.of(machine);
-        NodeInfo node = client.system().node();
-        var pools = new ClusterPool(clusterContext);
-        if (node.manager()) {
-            pools.requireSame(client, wanted);
-            return node.id();
-        }
-        if (node.member()) {
-            throw new BeltException.Conflict(
-                            SwarmProblem.OTHER_CLUSTER,
-                            machine.name() + " is a " + node.role() + " of a cluster already")
-                    .withRemedy("belt swarm leave " + machine.name());
-        }
-        PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
-        new ManagerRules(clusterContext).addFirst(machine);
-        return client.membership()
-                .init("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+    public Joiner(
+            ClusterState cluster,
+            Apis apis,
+            JoinNetwork network,
+            ClusterPool clusterPool,
+            ClusterSsh ssh,
+            Polling polling,
+            int parallel) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.network = network;
+        this.clusterPool = clusterPool;
+        this.ssh = ssh;
+        this.polling = polling;
+        this.parallel = parallel;
     }
 
     /// Joins machines to the cluster of a manager. A machine that is in it already is no failure.
     ///
     /// @param asManager managers join sequentially, because each changes the quorum
     /// @return one outcome a machine: a message about it
-    public static List<Outcome<String>> join(
-            ClusterContext clusterContext,
-            Machine manager,
-            List<Machine> machines,
-            boolean asManager,
-            Progress progress)
+    public List<Outcome<String>> join(
+            Machine manager, List<Machine> machines, boolean asManager, Progress progress)
             throws InterruptedException {
         progress.expect(machines.size());
         return join(
-                clusterContext,
                 manager,
                 machines,
                 asManager,
@@ -91,28 +73,16 @@ public final class Joiner {
                 });
     }
 
-    public static List<Outcome<String>> join(
-            ClusterContext clusterContext,
+    public List<Outcome<String>> join(
             Machine manager,
             List<Machine> machines,
             boolean asManager,
             Consumer<Outcome<String>> arrived)
             throws InterruptedException {
-        Apis apis = new AccessWiring(clusterContext).apis();
         List<NodeSummary> nodes = apis.of(manager).nodes().list();
-        SiteSurvey sites =
-                new SiteSurvey(clusterContext).withMembers(nodes).withMachines(machines, asManager);
-        sites.require();
-        if (sites.becomesSeveral()) {
-            new WireGuardSetup(clusterContext).run();
-        }
-        Invitation invitation =
-                invitation(clusterContext, apis.of(manager), nodes, sites, asManager);
-        if (asManager) {
-            new ManagerRules(clusterContext).add(machines, apis.of(manager));
-        } else {
-            new SiteRules(clusterContext).admit(() -> SiteRules.managers(nodes));
-        }
+        SiteSurvey sites = network.prepareSites(nodes, machines, asManager);
+        Invitation invitation = invitation(apis.of(manager), nodes, sites, asManager);
+        network.openFirewalls(apis.of(manager), nodes, machines, asManager);
         var used = new ConcurrentLinkedQueue<UsedRange>();
         var jobs = new ArrayList<Fanout.Job<String>>();
         for (Machine machine : machines) {
@@ -125,18 +95,13 @@ public final class Joiner {
                                     NodeInfo before = client.system().node();
                                     used.addAll(ClusterPool.seenBy(machine, before));
                                     return join(
-                                            clusterContext,
-                                            apis.of(manager),
-                                            client,
-                                            machine,
-                                            before,
-                                            invitation);
+                                            apis.of(manager), client, machine, before, invitation);
                                 }
                             }));
         }
-        int parallel = asManager ? 1 : clusterContext.limits().parallel();
-        List<Outcome<String>> outcomes = new Fanout(parallel).run(jobs, arrived);
-        new ClusterPool(clusterContext).warn(apis.of(manager), used);
+
+        List<Outcome<String>> outcomes = new Fanout(asManager ? 1 : parallel).run(jobs, arrived);
+        clusterPool.warn(apis.of(manager), used);
         return outcomes;
     }
 
@@ -156,12 +121,8 @@ public final class Joiner {
         }
     }
 
-    private static Invitation invitation(
-            ClusterContext clusterContext,
-            ClusterClient manager,
-            List<NodeSummary> nodes,
-            SiteSurvey sites,
-            boolean asManager) {
+    private Invitation invitation(
+            ClusterClient manager, List<NodeSummary> nodes, SiteSurvey sites, boolean asManager) {
         SwarmTokens tokens = manager.cluster().tokens();
         NodeInfo node = manager.system().node();
         var managers = new ArrayList<String>();
@@ -172,7 +133,7 @@ public final class Joiner {
         Set<String> members = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
         return new Invitation(
                 managers,
-                ManagerPlace.of(clusterContext.cluster(), nodes),
+                ManagerPlace.of(cluster, nodes),
                 sites,
                 asManager ? tokens.manager() : tokens.worker(),
                 asManager,
@@ -191,8 +152,7 @@ public final class Joiner {
     /// Docker's text for a join that needs more than 20 s, and continues.
     private static final String GOES_ON = "The attempt to join the swarm will continue";
 
-    private static String join(
-            ClusterContext clusterContext,
+    private String join(
             ClusterClient manager,
             ClusterClient api,
             Machine machine,
@@ -205,7 +165,7 @@ public final class Joiner {
             }
             if (invitation.asManager()
                     && manager.nodes().require(before.id()).role() == Role.MANAGER) {
-                awaitMember(clusterContext, manager, machine, before.id(), true);
+                awaitMember(manager, machine, before.id(), true);
             }
             String hint =
                     invitation.asManager() && !before.manager()
@@ -220,39 +180,27 @@ public final class Joiner {
             settled = false;
             if (!String.valueOf(e.getMessage()).contains(GOES_ON)) {
                 throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
-                        .find(clusterContext, machine)
+                        .find(ssh, machine)
                         .orElse(e);
             }
         }
         if (!settled || invitation.asManager()) {
-            awaitMember(
-                    clusterContext,
-                    manager,
-                    machine,
-                    api.system().node().id(),
-                    invitation.asManager());
+            awaitMember(manager, machine, api.system().node().id(), invitation.asManager());
         }
         return "This node joined a swarm as a " + (invitation.asManager() ? "manager." : "worker.");
     }
 
     /// A node calls itself active once it has its certificate. Only the leader knows whether it has a session, and a vote.
-    private static void awaitMember(
-            ClusterContext clusterContext,
-            ClusterClient manager,
-            Machine machine,
-            String id,
-            boolean asManager)
+    private void awaitMember(ClusterClient manager, Machine machine, String id, boolean asManager)
             throws InterruptedException {
         try {
-            new AccessWiring(clusterContext)
-                    .polling()
-                    .require(
-                            machine.name() + (asManager ? " votes as a manager" : " is ready"),
-                            CoreProblem.DEADLINE,
-                            () -> {
-                                NodeSummary node = manager.nodes().require(id);
-                                return asManager ? node.manager() : node.ready();
-                            });
+            polling.require(
+                    machine.name() + (asManager ? " votes as a manager" : " is ready"),
+                    CoreProblem.DEADLINE,
+                    () -> {
+                        NodeSummary node = manager.nodes().require(id);
+                        return asManager ? node.manager() : node.ready();
+                    });
         } catch (BeltException.StillRunning e) {
             throw e.withRemedy("belt logs --unit beltd " + machine.name());
         }

@@ -1,12 +1,12 @@
 package belt.operations.membership.join;
 
-import belt.operations.Progress;
+import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.creation.Stage;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +20,16 @@ public record MachinesInProgress(Map<String, Item> items, long unseen) {
     public static final MachinesInProgress NOTHING = new MachinesInProgress(Map.of(), 0);
 
     /// Costs next to nothing where no create is open.
-    public static MachinesInProgress of(ClusterContext clusterContext) {
-        if (clusterContext.cluster().journal(clusterContext.environment().clock()).isEmpty()) {
+    public static MachinesInProgress of(ClusterState cluster, InstantSource clock) {
+        if (cluster.journal(clock).isEmpty()) {
             return NOTHING;
         }
-        var progress = Progress.NONE;
-        List<Creation> open = new CreationOperations(clusterContext, progress).open();
-        var finishes = new Finishes(clusterContext, progress);
+
+        List<Creation> open = Creation.unfinished(ClusterLedger.of(cluster, clock), clock);
         var items = new HashMap<String, Item>();
         long unseen = 0;
         for (Creation creation : open) {
-            Stage goal = finishes.of(creation).goal();
+            Stage goal = Finishes.goal(creation);
             for (Item item : creation.items()) {
                 if (item.id().isEmpty()) {
                     unseen++;

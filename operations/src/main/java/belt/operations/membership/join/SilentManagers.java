@@ -2,10 +2,8 @@ package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provider.Site;
 import belt.provision.ssh.SshSession;
@@ -37,11 +35,9 @@ record SilentManagers(String site, List<ManagerPlace> managers) {
     /// Tries the managers' port from the machine itself.
     ///
     /// @return the failure if none answers; empty if one does, or belt cannot log in
-    Optional<BeltException> find(ClusterContext clusterContext, Machine machine)
-            throws InterruptedException {
+    Optional<BeltException> find(ClusterSsh ssh, Machine machine) throws InterruptedException {
         List<ManagerPlace> tried =
                 ManagerPlace.reachedFrom(site, managers).stream().limit(TRIED).toList();
-        var ssh = new AccessWiring(clusterContext).ssh();
         try (SshSession session =
                 ssh.clientForKnown(List.of(machine)).connect(ClusterSsh.target(machine))) {
             // an sshd that forwards nothing refuses the port of its own API, too

@@ -2,9 +2,11 @@ package belt.operations.membership.join;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -21,7 +23,8 @@ import java.util.Set;
 
 /// Gathers the sites of a cluster's members and of the machines that are to join, and checks them. Changes nothing.
 public final class SiteSurvey {
-    private final ClusterContext clusterContext;
+    private final ClusterProviders providers;
+    private final Reporter out;
     private final ClusterSites sites;
     private final Map<String, Machine> recorded = new HashMap<>();
     private final List<Present> present = new ArrayList<>();
@@ -32,14 +35,11 @@ public final class SiteSurvey {
 
     private record Present(Machine machine, boolean manager) {}
 
-    public SiteSurvey(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
-        this.sites = ClusterSites.of(clusterContext.cluster());
-        clusterContext
-                .cluster()
-                .inventory()
-                .machines()
-                .forEach(machine -> recorded.put(machine.name(), machine));
+    public SiteSurvey(ClusterState cluster, ClusterProviders providers, Reporter out) {
+        this.providers = providers;
+        this.out = out;
+        this.sites = ClusterSites.of(cluster);
+        cluster.inventory().machines().forEach(machine -> recorded.put(machine.name(), machine));
     }
 
     /// Adds the members that are machines on record.
@@ -136,19 +136,13 @@ public final class SiteSurvey {
                 CreateRequest.of(
                         List.of(machine.name()),
                         MachineSpec.of(machine.size(), "").withRegion(machine.region()));
-        try (MachineProvider provider = clusterContext.providers().open(machine.provider())) {
+        try (MachineProvider provider = providers.open(machine.provider())) {
             return provider.sites(request).stream()
                     .filter(site -> site.name().equals(siteOf(machine)))
                     .flatMap(site -> site.ranges().stream())
                     .toList();
         } catch (BeltException e) {
-            clusterContext
-                    .out()
-                    .detail(
-                            "the ranges of "
-                                    + siteOf(machine)
-                                    + " are not known: "
-                                    + e.getMessage());
+            out.detail("the ranges of " + siteOf(machine) + " are not known: " + e.getMessage());
             return List.of();
         }
     }

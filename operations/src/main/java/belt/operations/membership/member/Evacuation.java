@@ -6,27 +6,24 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
-import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSpec;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.applications.service.StallDetector;
 import belt.operations.data.volume.ClaimReassigner;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +33,33 @@ import java.util.stream.Collectors;
 
 /// Moves tasks off nodes before their machines are interrupted, and waits until as many run elsewhere. A label on each
 /// node keeps its availability, so that any operator can finish what was interrupted.
-///
-/// @param clusterContext the cluster
-/// @param apis its machines' APIs
-public record Evacuation(ClusterContext clusterContext, Apis apis) {
+public final class Evacuation {
 
-    private static final Duration INTERVAL = Duration.ofMillis(300);
-    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+    private final Apis apis;
+    private final NodeChanges nodeChanges;
+    private final DrainWaiter waiter;
+    private final ClaimReassigner claimReassigner;
+    private final Polling polling;
+    private final Prompt prompt;
+    private final Reporter out;
+
+    /// @param apis its machines' APIs
+    public Evacuation(
+            Apis apis,
+            NodeChanges nodeChanges,
+            DrainWaiter waiter,
+            ClaimReassigner claimReassigner,
+            Polling polling,
+            Prompt prompt,
+            Reporter out) {
+        this.apis = apis;
+        this.nodeChanges = nodeChanges;
+        this.waiter = waiter;
+        this.claimReassigner = claimReassigner;
+        this.polling = polling;
+        this.prompt = prompt;
+        this.out = out;
+    }
 
     /// Whether an earlier evacuation did not end.
     public static boolean isMarked(NodeSummary node) {
@@ -87,7 +104,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                             });
         }
         try {
-            await(ids, before);
+            waiter.await(ids, before);
         } catch (BeltException | InterruptedException e) {
             end(apis, nodes);
             throw e;
@@ -113,13 +130,13 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         }
         now.findLoss()
                 .ifPresent(loss -> {
-                    if (!clusterContext.prompt().accepts(Risk.DATA_LOSS)) {
+                    if (!prompt.accepts(Risk.DATA_LOSS)) {
                         throw new BeltException.Refused(
                                         RequestProblem.RISK,
                                         "the risk data-loss was not accepted: " + loss)
                                 .withDetail("this is new since the command began; run it again");
                     }
-                    clusterContext.out().warn(loss);
+                    out.warn(loss);
                 });
     }
 
@@ -143,11 +160,10 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// @param reassignments carried out while the node is still in the cluster, so that an interrupted command finds them again
     void remove(String nodeId, boolean isManager, List<Relocation.Reassignment> reassignments)
             throws InterruptedException {
-        var nodes = new NodeChanges(clusterContext, apis);
         if (isManager) {
-            nodes.setRole(nodeId, false);
+            nodeChanges.setRole(nodeId, false);
         }
-        NodeSummary node = nodes.require(nodeId);
+        NodeSummary node = nodeChanges.require(nodeId);
         Set<String> ids = Set.of(nodeId);
         var before = new HashMap<String, Long>();
         apis.changeThroughElections(
@@ -158,13 +174,13 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                             .change(nodeId, spec -> spec.withAvailability(Availability.DRAIN));
                 });
         try {
-            await(ids, node.ready() ? before : Map.of());
+            waiter.await(ids, node.ready() ? before : Map.of());
         } catch (BeltException.Refused e) {
-            clusterContext.out().warn(String.valueOf(e.getMessage()));
-            await(ids, Map.of());
+            out.warn(String.valueOf(e.getMessage()));
+            waiter.await(ids, Map.of());
         }
-        new ClaimReassigner(clusterContext, apis).runAndWait(reassignments);
-        nodes.remove(node);
+        claimReassigner.runAndWait(reassignments);
+        nodeChanges.remove(node);
     }
 
     /// Gives the nodes their availability back.
@@ -179,7 +195,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// How many tasks the services that run on these nodes have; not those with a task on every node, nor tasks that
     /// wait for a volume on these nodes.
     private static Map<String, Long> running(ClusterClient client, Set<String> ids) {
-        List<TaskSummary> tasks = on(client, ids);
+        List<TaskSummary> tasks = DrainWaiter.runningOn(client, ids);
         Set<String> claimed = claimedOn(client, ids);
         Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
         return client.services().list().stream()
@@ -239,93 +255,17 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// @param before from {@link #runningWithClaims}
     public void awaitReturn(Map<String, Long> before) throws InterruptedException {
         if (!before.isEmpty()) {
-            new AccessWiring(clusterContext)
-                    .polling()
-                    .require(
-                            "the tasks with claimed volumes run again",
-                            ServiceProblem.NO_ROOM,
-                            () ->
-                                    apis.manager().client().services().list().stream()
-                                            .allMatch(service ->
-                                                    service.running()
-                                                            >= Math.min(
-                                                                    service.desired(),
-                                                                    before.getOrDefault(
-                                                                            service.id(), 0L))));
+            polling.require(
+                    "the tasks with claimed volumes run again",
+                    ServiceProblem.NO_ROOM,
+                    () ->
+                            apis.manager().client().services().list().stream()
+                                    .allMatch(service ->
+                                            service.running()
+                                                    >= Math.min(
+                                                            service.desired(),
+                                                            before.getOrDefault(
+                                                                    service.id(), 0L))));
         }
-    }
-
-    private static List<TaskSummary> on(ClusterClient client, Set<String> ids) {
-        return client.tasks().list(Map.of("node", List.copyOf(ids))).stream()
-                .filter(TaskSummary::running)
-                .toList();
-    }
-
-    /// Whether a task still has to end. Those of a node that is down cannot, and run elsewhere already.
-    private static boolean anyEnds(ClusterClient client, Set<String> ids) {
-        return on(client, ids).stream()
-                .map(TaskSummary::nodeId)
-                .distinct()
-                .anyMatch(id -> client.nodes().require(id).ready());
-    }
-
-    private void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
-        var stalls = new HashMap<String, StallDetector>();
-        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
-        Set<String> missing = Set.of();
-        do {
-            clusterContext.interrupts().check();
-            try {
-                ClusterClient client = apis.manager().client();
-                // in this order: a task that is being stopped still counts for its service
-                boolean ending = anyEnds(client, ids);
-                missing = missing(client, before, stalls);
-                if (missing.isEmpty() && !ending) {
-                    return;
-                }
-            } catch (BeltException.Unreachable e) { // a new leader is being elected
-                clusterContext.out().detail(String.valueOf(e.getMessage()));
-            }
-        } while (deadline.pause(INTERVAL));
-        throw new BeltException.StillRunning(
-                        ServiceProblem.NO_ROOM,
-                        missing.isEmpty()
-                                ? "its tasks did not end in time"
-                                : String.join(", ", missing) + " did not start elsewhere in time")
-                .withRemedy("belt service ls");
-    }
-
-    /// Names of services with fewer running tasks than before.
-    private Set<String> missing(
-            ClusterClient client, Map<String, Long> before, Map<String, StallDetector> stalls) {
-        var missing = new HashSet<String>();
-        for (ServiceSummary service : client.services().list()) {
-            Long wanted = before.get(service.id());
-            if (wanted == null || service.running() >= Math.min(wanted, service.desired())) {
-                continue;
-            }
-            missing.add(service.name());
-            stalls.computeIfAbsent(service.id(), _ -> new StallDetector())
-                    .look(
-                            client.tasks()
-                                    .list(
-                                            Map.of(
-                                                    "service",
-                                                    List.of(service.id()),
-                                                    "_up-to-date",
-                                                    List.of("true"))),
-                            RESTART_DELAY,
-                            clusterContext.environment().clock().instant())
-                    .ifPresent(stall -> {
-                        throw new BeltException.Refused(
-                                        ServiceProblem.NO_ROOM,
-                                        "tasks of "
-                                                + service.name()
-                                                + " cannot run elsewhere: "
-                                                + stall.reason())
-                                .withRemedy("belt service ps " + service.name());
-                    });
-        }
-        return missing;
     }
 }

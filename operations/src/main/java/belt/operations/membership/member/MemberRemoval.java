@@ -5,10 +5,10 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.core.StopRequest;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,23 +18,41 @@ import java.util.stream.Collectors;
 
 /// Takes machines' nodes out of a cluster that keeps running: managers are demoted before their machines are removed,
 /// and the nodes are removed from the cluster's records afterwards.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-/// @param nodes those of the machines to remove
-public record MemberRemoval(
-        ClusterContext clusterContext, Progress progress, List<NodeSummary> nodes) {
+public final class MemberRemoval {
     private static final int MAX_PARALLEL = 16;
+
+    private final Apis apis;
+    private final NodeChanges changes;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final Progress progress;
+    private final List<NodeSummary> nodes;
+
+    /// @param progress shows how far each machine is
+    /// @param nodes those of the machines to remove
+    public MemberRemoval(
+            Apis apis,
+            NodeChanges changes,
+            Reporter out,
+            StopRequest stop,
+            Progress progress,
+            List<NodeSummary> nodes) {
+        this.apis = apis;
+        this.changes = changes;
+        this.out = out;
+        this.stop = stop;
+        this.progress = progress;
+        this.nodes = nodes;
+    }
 
     /// Demotes managers, before anything is removed.
     public void demote() throws InterruptedException {
         if (nodes.stream().noneMatch(NodeSummary::manager)) {
             return;
         }
-        var changes = new NodeChanges(clusterContext, new AccessWiring(clusterContext).apis());
         for (NodeSummary node : nodes) {
             if (node.manager()) {
-                clusterContext.interrupts().check();
+                stop.check();
                 progress.state(node.hostname(), "demoting");
                 changes.setRole(node.id(), false);
             }
@@ -50,7 +68,6 @@ public record MemberRemoval(
             return;
         }
         try {
-            Apis apis = new AccessWiring(clusterContext).apis();
             ClusterClient manager = apis.manager().client();
             var jobs = new ArrayList<Fanout.Job<String>>();
             for (NodeSummary node : left) {
@@ -73,13 +90,11 @@ public record MemberRemoval(
     }
 
     private void warn(String name, BeltException problem) {
-        clusterContext
-                .out()
-                .warn(
-                        name
-                                + " is still in the cluster's records ("
-                                + problem.getMessage()
-                                + "): belt node rm --force "
-                                + name);
+        out.warn(
+                name
+                        + " is still in the cluster's records ("
+                        + problem.getMessage()
+                        + "): belt node rm --force "
+                        + name);
     }
 }

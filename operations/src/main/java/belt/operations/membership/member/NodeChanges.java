@@ -7,11 +7,10 @@ import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.NodeSpec;
 import belt.model.Role;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.Polling;
 import belt.operations.machines.firewall.ManagerRules;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,19 @@ import java.util.function.UnaryOperator;
 
 /// Changes of a cluster's nodes. Each may be repeated, goes to any manager that answers, and waits until it has taken
 /// effect.
-///
-/// @param clusterContext the cluster
-/// @param apis its machines' APIs
-public record NodeChanges(ClusterContext clusterContext, Apis apis) {
+public final class NodeChanges {
+
+    private final Apis apis;
+    private final ManagerRules rules;
+    private final Polling polling;
+
+    /// @param apis its machines' APIs
+    public NodeChanges(Apis apis, ManagerRules rules, Polling polling) {
+        this.apis = apis;
+        this.rules = rules;
+        this.polling = polling;
+    }
+
     private ClusterClient manager() throws InterruptedException {
         return apis.manager().client();
     }
@@ -45,7 +53,6 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
     public void setRole(String nodeId, boolean asManager) throws InterruptedException {
         Role role = asManager ? Role.MANAGER : Role.WORKER;
         NodeSummary node = require(nodeId);
-        var rules = new ManagerRules(clusterContext);
         if (asManager) {
             rules.add(node.hostname(), manager());
         }
@@ -105,8 +112,6 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.
     private void settle(String what, Deadline.Condition condition) throws InterruptedException {
-        new AccessWiring(clusterContext)
-                .polling()
-                .require(what, OperateProblem.NOT_READY, condition);
+        polling.require(what, OperateProblem.NOT_READY, condition);
     }
 }

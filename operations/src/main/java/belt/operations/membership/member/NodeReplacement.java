@@ -2,29 +2,20 @@ package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.core.ShellWords;
-import belt.model.NodeState;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.access.api.SwarmProblem;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.service.ServiceProblem;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.rolling.Batch;
-import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.RollingOperation;
-import belt.operations.membership.rolling.StageProgress;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
-import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,10 +24,36 @@ import java.util.Map;
 
 /// Puts a machine in the place of a node: it joins with the node's labels and role, then the node's tasks move and the node
 /// leaves. Each step may be repeated, so that a second run finishes an interrupted one, wherever it ended.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far it is
-public record NodeReplacement(ClusterContext clusterContext, Progress progress) {
+public final class NodeReplacement {
+
+    private final ClusterState cluster;
+    private final Apis apis;
+    private final NodeChanges nodes;
+    private final Joiner joiner;
+    private final Evacuation evacuation;
+    private final VolumeMover volumeMover;
+    private final Reporter out;
+    private final Progress progress;
+
+    /// @param progress shows how far it is
+    public NodeReplacement(
+            ClusterState cluster,
+            Apis apis,
+            NodeChanges nodes,
+            Joiner joiner,
+            Evacuation evacuation,
+            VolumeMover volumeMover,
+            Reporter out,
+            Progress progress) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.nodes = nodes;
+        this.joiner = joiner;
+        this.evacuation = evacuation;
+        this.volumeMover = volumeMover;
+        this.out = out;
+        this.progress = progress;
+    }
 
     /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
     public static boolean isWorkedOn(NodeSummary node) {
@@ -67,99 +84,13 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                                 || replacedBy(labels).contains(old));
     }
 
-    /// Refuses a machine that serves the cluster already: it would be one node fewer. One that an interrupted replacement
-    /// has let in may continue.
-    ///
-    /// @throws BeltException.Conflict if it does
-    public static void requireFree(ClusterContext clusterContext, NodeSummary old, Machine next)
-            throws InterruptedException {
-        boolean begun = next.name().equals(old.labels().get(NodeLabels.REPLACED_BY));
-        boolean serves =
-                !begun
-                        && new AccessWiring(clusterContext)
-                                .apis().manager().client().nodes().list().stream()
-                                        .filter(node ->
-                                                node.hostname().equals(next.name()) && node.ready())
-                                        .map(node -> node.labels())
-                                        .anyMatch(labels ->
-                                                !old.hostname()
-                                                        .equals(labels.get(NodeLabels.REPLACES)));
-        if (serves) {
-            throw new BeltException.Conflict(
-                            SwarmProblem.OTHER_CLUSTER,
-                            next.name() + " is a node of this cluster already")
-                    .withDetail(
-                            "a machine that is in no cluster can take the place of "
-                                    + old.hostname())
-                    .withRemedy("belt node ls");
-        }
-    }
-
-    /// @throws BeltException.InvalidInput if the machine was made bare, and no beltd answers on it
-    public static void requireDaemon(ClusterContext clusterContext, Machine next)
-            throws InterruptedException {
-        if (!Nodes.isNode(clusterContext.cluster(), next)
-                && new AccessWiring(clusterContext).apis().answering(List.of(next)).isEmpty()) {
-            throw new BeltException.InvalidInput(
-                            OperateProblem.NOT_READY,
-                            next.name() + " is a bare machine, without beltd")
-                    .withRemedy("belt repair " + next.name());
-        }
-    }
-
-    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes but the claimed ones that are moved.
-    public static Relocation relocation(
-            ClusterContext clusterContext, NodeSummary old, Machine next, boolean movesVolumes)
-            throws InterruptedException {
-        return Forecast.of(new AccessWiring(clusterContext).apis().manager().client())
-                .join(next.name(), old.manager(), old.labels(), next.memoryBytes())
-                .movingVolumes(movesVolumes)
-                .remove(List.of(old))
-                .result();
-    }
-
-    /// Refuses a replacement that would end a service for good. If the node is down, the service has ended already.
-    ///
-    /// @throws BeltException.Conflict if one is pinned to the node
-    /// @throws BeltException.Refused if its tasks have no other place for another reason
-    public static void requireMovable(NodeSummary old, Machine next, Relocation relocation) {
-        if (old.state() == NodeState.DOWN) {
-            return;
-        }
-        for (Relocation.Stranded each : relocation.stranded()) {
-            if (each.claimed()) {
-                throw new BeltException.Refused(
-                                ServiceProblem.NO_ROOM,
-                                old.hostname() + " stays: " + each.describe())
-                        .withRemedy(
-                                "belt node replace --move-volumes "
-                                        + old.hostname()
-                                        + " "
-                                        + next.name());
-            }
-            if (each.pinned()) {
-                throw new BeltException.Conflict(
-                                JoinProblem.PINNED, old.hostname() + " stays: " + each.describe())
-                        .withRemedy(
-                                "belt service update --constraint-rm "
-                                        + ShellWords.join(List.of(each.reason(), each.service())));
-            }
-        }
-        relocation
-                .findRefusal()
-                .ifPresent(refusal -> {
-                    throw refusal;
-                });
-    }
-
     /// @param old the node that leaves
     /// @param next the machine that takes its place
     /// @param moves of its volumes to that machine
     /// @param agreed what the operator was told about tasks and their data
     public void run(NodeSummary old, Machine next, List<VolumeMove> moves, Relocation agreed)
             throws InterruptedException {
-        Apis apis = new AccessWiring(clusterContext).apis();
-        var nodes = new NodeChanges(clusterContext, apis);
+        progress.expect(2);
         Map<String, String> place =
                 NodeLabels.without(
                         NodeLabels.with(old.labels(), NodeLabels.REPLACES, old.hostname()),
@@ -180,27 +111,23 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                                                         labels,
                                                         NodeLabels.REPLACED_BY,
                                                         next.name())),
-                        _ -> join(apis, next),
+                        _ -> join(next),
                         _ -> nodes.changeLabels(next.name(), present -> merged(place, present)),
                         promote.onlyIf(old.manager()),
-                        new MachineSteps(clusterContext, progress)
-                                .done("is a " + old.roleText(), _ -> true),
+                        _ -> progress.done(next.name(), "is a " + old.roleText()),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
-                            new VolumeMover(clusterContext, () -> new StageProgress(progress))
-                                    .run(moves);
+                            volumeMover.run(moves);
                             moves.forEach(move -> progress.done(move.volume().name(), "moved"));
-                            new Evacuation(clusterContext, apis)
-                                    .remove(old.id(), old.manager(), agreed.reassignments());
+                            evacuation.remove(old.id(), old.manager(), agreed.reassignments());
                         },
-                        _ -> finish(apis, nodes, old.hostname(), next)));
+                        _ -> finish(old.hostname(), next)));
     }
 
-    private void join(Apis apis, Machine next) throws InterruptedException {
+    private void join(Machine next) throws InterruptedException {
         progress.state(next.name(), "joining");
         OutcomeSummary.require(
-                Joiner.join(
-                        clusterContext, apis.manager().machine(), List.of(next), false, _ -> {}),
+                joiner.join(apis.manager().machine(), List.of(next), false, _ -> {}),
                 "did not join");
     }
 
@@ -208,18 +135,12 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     ///
     /// @param old its name
     public void finish(String old, Machine next) throws InterruptedException {
-        Apis apis = new AccessWiring(clusterContext).apis();
-        finish(apis, new NodeChanges(clusterContext, apis), old, next);
-    }
-
-    private void finish(Apis apis, NodeChanges nodes, String old, Machine next)
-            throws InterruptedException {
         boolean replaces =
                 nodes.list().stream()
                         .filter(node -> node.hostname().equals(next.name()))
                         .anyMatch(node -> old.equals(node.labels().get(NodeLabels.REPLACES)));
         if (replaces) { // else the old machine may be in another cluster by now
-            leave(apis, old);
+            leave(old);
             nodes.changeLabels(next.name(), labels -> inPlace(labels, old));
         }
         progress.done(old, "left the cluster");
@@ -252,15 +173,15 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     }
 
     /// The node forgets the cluster, if it still answers.
-    private void leave(Apis apis, String name) {
-        clusterContext.cluster().inventory().machines().stream()
+    private void leave(String name) {
+        cluster.inventory().machines().stream()
                 .filter(machine -> machine.name().equals(name) && !machine.addresses().isEmpty())
                 .findFirst()
                 .ifPresent(machine -> {
                     try {
                         apis.of(machine).membership().leave(true);
                     } catch (BeltException e) {
-                        clusterContext.out().detail(name + ": " + e.getMessage());
+                        out.detail(name + ": " + e.getMessage());
                     }
                 });
     }

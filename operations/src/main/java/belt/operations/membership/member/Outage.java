@@ -2,21 +2,35 @@ package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.workspace.cluster.ClusterContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// What becomes of tasks and their data when machines are stopped or taken away. That is possible in a cluster that does not answer, so the
 /// result may be that it is unknown.
-///
-/// @param machines their names
-public record Outage(ClusterContext clusterContext, Managers managers, Set<String> machines) {
+public final class Outage {
+
+    private final Apis apis;
+    private final Managers managers;
+    private final Set<String> machines;
+
+    /// @param machines their names
+    public Outage(Apis apis, Managers managers, Set<String> machines) {
+        this.apis = apis;
+        this.managers = managers;
+        this.machines = machines;
+    }
+
+    /// The warning that the quorum without these machines is unknown; empty if it is known.
+    public Optional<String> quorumDoubt() {
+        return managers.doubtAbout(machines);
+    }
+
     /// They stay down.
     public Relocation ofStop() throws InterruptedException {
         return forecast(each -> each.drain(managers.nodesOf(machines)));
@@ -43,7 +57,6 @@ public record Outage(ClusterContext clusterContext, Managers managers, Set<Strin
             return Relocation.NONE;
         }
         try {
-            Apis apis = new AccessWiring(clusterContext.silent()).apis();
             return change.apply(Forecast.of(apis.manager().client())).result();
         } catch (BeltException e) {
             return Relocation.unknown(machines, String.valueOf(e.getMessage()));

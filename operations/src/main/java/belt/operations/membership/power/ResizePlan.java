@@ -1,9 +1,8 @@
 package belt.operations.membership.power;
 
 import belt.core.BeltException;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Providers;
+import belt.operations.machines.machine.MachinePower;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.CreateRequest;
@@ -48,7 +47,7 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
     ///
     /// @throws BeltException.Refused if a provider of one of them cannot do it
     /// @throws BeltException.InvalidInput for a size that does not exist
-    public static ResizePlan of(ClusterContext clusterContext, List<Machine> machines, String size)
+    public static ResizePlan of(ClusterProviders providers, List<Machine> machines, String size)
             throws InterruptedException {
         var byProvider = new LinkedHashMap<String, List<Machine>>();
         machines.forEach(machine ->
@@ -56,7 +55,7 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
                         .computeIfAbsent(machine.provider(), _ -> new ArrayList<>())
                         .add(machine));
         for (String name : byProvider.keySet()) { // check all before the first request
-            ProviderType type = Providers.require(name, clusterContext.environment());
+            ProviderType type = providers.type(name);
             if (!type.can(Capability.RESIZE)) {
                 throw Capability.RESIZE.missing(type).withRemedy("belt create SIZE NAME");
             }
@@ -64,12 +63,12 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
         var changes = new ArrayList<Change>();
         var same = new ArrayList<Machine>();
         for (var group : byProvider.entrySet()) {
-            try (MachineProvider provider = clusterContext.providers().open(group.getKey())) {
+            try (MachineProvider provider = providers.open(group.getKey())) {
                 boolean live = provider.type().can(Capability.RESIZE_RUNNING);
                 MachineSize wanted = provider.size(size);
                 var prices = prices(provider, wanted, group.getValue());
                 for (Machine machine : group.getValue()) {
-                    if (MachineOperations.has(machine, wanted)) {
+                    if (MachinePower.has(machine, wanted)) {
                         same.add(machine);
                     } else {
                         changes.add(

@@ -1,14 +1,12 @@
 package belt.operations.membership.power;
 
 import belt.core.Outcome;
-import belt.operations.Progress;
 import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
-import belt.operations.membership.rolling.RecoveryWaiter;
 import belt.operations.membership.rolling.RollingOperation;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.List;
@@ -18,21 +16,25 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Carries a resize out, group by group.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-public record ResizeRun(ClusterContext clusterContext, Progress progress) {
+public final class ResizeRun {
+
+    private final ClusterState cluster;
+    private final MachineSteps steps;
+    private final RollingOperation rollingOperation;
+
+    public ResizeRun(ClusterState cluster, MachineSteps steps, RollingOperation rollingOperation) {
+        this.cluster = cluster;
+        this.steps = steps;
+        this.rollingOperation = rollingOperation;
+    }
+
     public void run(ResizeOrder order) throws InterruptedException {
         boolean anyDown = order.groups().stream().flatMap(List::stream).anyMatch(Change::down);
-        Set<String> members =
-                anyDown
-                        ? new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT)
-                                .members()
-                        : Set.of();
+        Set<String> members = anyDown ? steps.members() : Set.of();
         List<Outcome<Machine>> outcomes =
-                new RollingOperation(clusterContext, progress)
-                        .run(order.groups(), Change::machine, group -> steps(group, members));
-        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                rollingOperation.run(
+                        order.groups(), Change::machine, group -> steps(group, members));
+        OutcomeSummary.remember(cluster, outcomes);
         OutcomeSummary.require(outcomes, "were not resized");
     }
 
@@ -46,7 +48,6 @@ public record ResizeRun(ClusterContext clusterContext, Progress progress) {
         // its certificate must name a new address
         Predicate<Machine> moved = each -> !each.addresses().equals(addresses.get(each.name()));
         String size = group.getFirst().size().text();
-        var steps = new MachineSteps(clusterContext, progress);
         return List.of(
                 steps.resize(size, MachineState.ACTIVE, down.negate()),
                 steps.resize(size, MachineState.STOPPED, down.negate()),

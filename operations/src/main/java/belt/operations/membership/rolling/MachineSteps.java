@@ -3,24 +3,43 @@ package belt.operations.membership.rolling;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.membership.rolling.RollingOperation.Step;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The steps of rolling operations that act on machines, and wait for them.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-public record MachineSteps(ClusterContext clusterContext, Progress progress) {
+public final class MachineSteps {
+
+    private final ClusterState cluster;
+    private final MachinePower power;
+    private final Reboots reboots;
+    private final Function<RecoveryWaiter.Daemon, RecoveryWaiter> waiters;
+    private final Progress progress;
+
+    /// @param progress shows how far each machine is
+    public MachineSteps(
+            ClusterState cluster,
+            MachinePower power,
+            Reboots reboots,
+            Function<RecoveryWaiter.Daemon, RecoveryWaiter> waiters,
+            Progress progress) {
+        this.cluster = cluster;
+        this.power = power;
+        this.reboots = reboots;
+        this.waiters = waiters;
+        this.progress = progress;
+    }
+
     private interface Action {
         List<Outcome<Machine>> on(List<Machine> machines) throws InterruptedException;
     }
@@ -55,15 +74,14 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
     ///
     /// @param doing shown for each machine; empty for nothing
     public Step power(PowerChange change, String doing, Predicate<Machine> chosen) {
-        var work = new MachineOperations(clusterContext, progress);
         return acting(
                 doing,
                 (_, machine) -> chosen.test(machine),
                 switch (change) {
-                    case START -> work::start;
-                    case STOP -> work::stop;
-                    case RESTART -> work::restart;
-                    case KILL -> work::kill;
+                    case START -> power::start;
+                    case STOP -> power::stop;
+                    case RESTART -> power::restart;
+                    case KILL -> power::kill;
                 });
     }
 
@@ -73,16 +91,11 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
                 "changing its size",
                 (batch, machine) ->
                         batch.isSound(machine) && machine.state() == state && chosen.test(machine),
-                machines ->
-                        new MachineOperations(clusterContext, progress)
-                                .resize(machines, size, state));
+                machines -> power.resize(machines, size, state));
     }
 
     public Step reboot(Predicate<Machine> chosen) {
-        return acting(
-                "rebooting",
-                (_, machine) -> chosen.test(machine),
-                new Reboots(clusterContext, progress)::run);
+        return acting("rebooting", (_, machine) -> chosen.test(machine), reboots::run);
     }
 
     /// Waits for running nodes, which keep their beltd: for members until the cluster reports them ready, for others until they answer.
@@ -92,15 +105,14 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
     public Step recover(
             Set<String> members, BiPredicate<Batch, Machine> chosen, Predicate<Machine> others) {
         return batch -> {
-            var waiter = new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT);
+            RecoveryWaiter waiter = waiters.apply(RecoveryWaiter.Daemon.KEPT);
             Predicate<Machine> back = each -> chosen.test(batch, each);
             Predicate<Machine> member = each -> members.contains(each.name());
             waiter.asNodes(
                             batch.machines(
                                     back.and(member.negate())
                                             .and(others)
-                                            .and(each ->
-                                                    Nodes.isNode(clusterContext.cluster(), each))))
+                                            .and(each -> Nodes.isNode(cluster, each))))
                     .forEach(batch::fail);
             waiter.asMembers(batch.machines(back.and(member))).forEach(batch::fail);
         };
@@ -115,14 +127,14 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
 
     public Step updateDaemon(Predicate<Machine> member, RecoveryWaiter.Daemon daemon) {
         return batch -> {
-            var waiter = new RecoveryWaiter(clusterContext, progress, daemon);
+            RecoveryWaiter waiter = waiters.apply(daemon);
             waiter.asNodes(latest(batch.machines(member.negate()))).forEach(batch::fail);
             waiter.keepingTasks(latest(batch.machines(member))).forEach(batch::fail);
         };
     }
 
     private List<Machine> latest(List<Machine> machines) {
-        return machines.stream().map(clusterContext.cluster().inventory()::latest).toList();
+        return machines.stream().map(cluster.inventory()::latest).toList();
     }
 
     /// Shows the end of those that have not failed.
@@ -130,5 +142,10 @@ public record MachineSteps(ClusterContext clusterContext, Progress progress) {
         return batch ->
                 batch.machines(chosen.and(batch::isSound))
                         .forEach(each -> progress.done(each.name(), what));
+    }
+
+    /// The names of the machines that are nodes of the cluster; none if it does not respond.
+    public Set<String> members() throws InterruptedException {
+        return waiters.apply(RecoveryWaiter.Daemon.KEPT).members();
     }
 }

@@ -3,13 +3,12 @@ package belt.operations.membership.rolling;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
+import belt.core.StopRequest;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.machines.machine.MachinePower;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.OperateProblem;
-import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.invocation.Limits;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.ProviderType;
@@ -21,39 +20,56 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Reboots machines: through their provider, or over SSH where that cannot, as with servers of `generic`.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-record Reboots(ClusterContext clusterContext, Progress progress) {
+public final class Reboots {
+
+    private final ClusterProviders providers;
+    private final MachinePower power;
+    private final ClusterSsh ssh;
+    private final Limits limits;
+    private final StopRequest stop;
+
+    public Reboots(
+            ClusterProviders providers,
+            MachinePower power,
+            ClusterSsh ssh,
+            Limits limits,
+            StopRequest stop) {
+        this.providers = providers;
+        this.power = power;
+        this.ssh = ssh;
+        this.limits = limits;
+        this.stop = stop;
+    }
+
     /// @return one outcome a machine
     List<Outcome<Machine>> run(List<Machine> machines) throws InterruptedException {
         List<Machine> powered = machines.stream().filter(this::hasPowerControl).toList();
         List<Machine> others = machines.stream().filter(each -> !powered.contains(each)).toList();
         var outcomes = new ArrayList<Outcome<Machine>>();
         if (!powered.isEmpty()) {
-            outcomes.addAll(new MachineOperations(clusterContext, progress).restart(powered));
+            outcomes.addAll(power.restart(powered));
         }
         if (!others.isEmpty()) {
-            SshClient ssh = new AccessWiring(clusterContext).ssh().client(others);
+            SshClient client = ssh.client(others);
             List<Fanout.Job<Machine>> jobs =
                     others.stream()
-                            .map(each -> new Fanout.Job<>(each.name(), () -> overSsh(ssh, each)))
+                            .map(each -> new Fanout.Job<>(each.name(), () -> overSsh(client, each)))
                             .toList();
-            outcomes.addAll(new Fanout(clusterContext.limits().parallel()).run(jobs));
+            outcomes.addAll(new Fanout(limits.parallel()).run(jobs));
         }
         return outcomes;
     }
 
     private boolean hasPowerControl(Machine machine) {
-        ProviderType type = Providers.require(machine.provider(), clusterContext.environment());
+        ProviderType type = providers.type(machine.provider());
         return type.can(Capability.RESTART) || type.can(Capability.STOP_START);
     }
 
-    private Machine overSsh(SshClient ssh, Machine machine) throws InterruptedException {
-        Reboot.Login login = () -> ssh.connect(ClusterSsh.target(machine));
-        Duration limit = clusterContext.limits().timeout();
+    private Machine overSsh(SshClient client, Machine machine) throws InterruptedException {
+        Reboot.Login login = () -> client.connect(ClusterSsh.target(machine));
+        Duration limit = limits.timeout();
         try (SshSession session = login.connect()) {
-            Reboot.run(session, login, limit, clusterContext.interrupts())
+            Reboot.run(session, login, limit, stop)
                     .orElseThrow(() ->
                             new BeltException.StillRunning(
                                             OperateProblem.NOT_READY,

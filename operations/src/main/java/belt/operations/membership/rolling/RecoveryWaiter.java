@@ -6,16 +6,16 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Outcome;
 import belt.core.RandomId;
+import belt.core.StopRequest;
 import belt.model.NodeSpec;
 import belt.model.Reachability;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.node.NodeProvisioning;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,11 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Waits until machines that were down have recovered.
-///
-/// @param clusterContext the cluster
-/// @param progress shows how far each machine is
-/// @param daemon what becomes of the nodes' beltd
-public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, Daemon daemon) {
+public final class RecoveryWaiter {
     public enum Daemon {
         KEPT,
         /// They get this belt's.
@@ -43,6 +39,33 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+    private final Apis apis;
+    private final NodeProvisioning provisioning;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final Duration timeout;
+    private final Progress progress;
+    private final Daemon daemon;
+
+    /// @param progress shows how far each machine is
+    /// @param daemon what becomes of the nodes' beltd
+    public RecoveryWaiter(
+            Apis apis,
+            NodeProvisioning provisioning,
+            Reporter out,
+            StopRequest stop,
+            Duration timeout,
+            Progress progress,
+            Daemon daemon) {
+        this.apis = apis;
+        this.provisioning = provisioning;
+        this.out = out;
+        this.stop = stop;
+        this.timeout = timeout;
+        this.progress = progress;
+        this.daemon = daemon;
+    }
+
     /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
     ///
     /// @return machine → why it failed
@@ -52,7 +75,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
             return failed;
         }
         for (var outcome :
-                new NodeProvisioning(clusterContext, progress)
+                provisioning
                         .keepingVersions(daemon == Daemon.KEPT)
                         .restarting(daemon == Daemon.RESTARTED)
                         .provision(machines)) {
@@ -73,15 +96,13 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
                 .forEach(waiting::add);
-        Apis apis = new AccessWiring(clusterContext).apis();
-        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        Deadline deadline = Deadline.in(timeout);
         while (!waiting.isEmpty() && !deadline.passed()) {
-            clusterContext.interrupts().check();
-            waiting.removeAll(ready(apis));
+            stop.check();
+            waiting.removeAll(ready());
             if (!waiting.isEmpty()) {
                 Set<String> locked =
                         locked(
-                                apis,
                                 machines.stream()
                                         .filter(each -> waiting.contains(each.name()))
                                         .toList());
@@ -93,8 +114,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
                                                 + name
                                                 + " docker swarm unlock"
                                         : "waiting for its node to be ready"));
-                Deadline.in(POLL_INTERVAL)
-                        .await(POLL_INTERVAL, clusterContext.interrupts()::requested);
+                Deadline.in(POLL_INTERVAL).await(POLL_INTERVAL, stop::requested);
             }
         }
         waiting.forEach(name ->
@@ -124,7 +144,6 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
         }
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         try {
-            Apis apis = new AccessWiring(clusterContext).apis();
             ClusterClient client = apis.manager().client();
             for (NodeSummary node : MachineNodes.of(client.nodes().list()).values()) {
                 if (names.contains(node.hostname())) {
@@ -132,13 +151,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
                 }
             }
         } catch (BeltException e) {
-            clusterContext
-                    .out()
-                    .detail(
-                            "label "
-                                    + NodeLabels.RESTARTING
-                                    + " was not changed: "
-                                    + e.getMessage());
+            out.detail("label " + NodeLabels.RESTARTING + " was not changed: " + e.getMessage());
         }
     }
 
@@ -146,15 +159,14 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
     public Set<String> members() throws InterruptedException {
         var names = new HashSet<String>();
         try {
-            Apis apis = new AccessWiring(clusterContext).apis();
             apis.manager().client().nodes().list().forEach(node -> names.add(node.hostname()));
         } catch (BeltException e) {
-            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+            out.detail("the cluster does not answer: " + e.getMessage());
         }
         return names;
     }
 
-    private Collection<String> ready(Apis apis) throws InterruptedException {
+    private Collection<String> ready() throws InterruptedException {
         var ready = new HashSet<String>();
         try {
             for (NodeSummary node : apis.manager().client().nodes().list()) {
@@ -166,13 +178,12 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
                 }
             }
         } catch (BeltException.Unreachable e) {
-            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+            out.detail("the cluster does not answer: " + e.getMessage());
         }
         return ready;
     }
 
-    private static Set<String> locked(Apis apis, List<Machine> machines)
-            throws InterruptedException {
+    private Set<String> locked(List<Machine> machines) throws InterruptedException {
         return apis.answering(machines).stream()
                 .filter(each -> each.standing().locked())
                 .map(each -> each.machine().name())

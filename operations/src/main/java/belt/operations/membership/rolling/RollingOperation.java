@@ -5,7 +5,6 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.machines.machine.Rollout;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.function.Function;
@@ -13,10 +12,17 @@ import java.util.function.Function;
 /// Takes machines through a list of steps, one batch after the other, and stops after the first batch with too many failures:
 /// the next could cost the quorum. Upgrades, resizes, restarts and replacements differ only in their steps, which come from
 /// {@link MemberSteps} (check, drain, demote, restore) and {@link MachineSteps} (act, wait).
-///
-/// @param clusterContext the cluster
-/// @param progress shows how many are left untouched
-public record RollingOperation(ClusterContext clusterContext, Progress progress) {
+public final class RollingOperation {
+
+    private final Rollout rollout;
+    private final Progress progress;
+
+    /// @param progress shows how many are left untouched
+    public RollingOperation(Rollout rollout, Progress progress) {
+        this.rollout = rollout;
+        this.progress = progress;
+    }
+
     /// Something that is done to a batch. The failure of a machine is recorded there; an exception ends the operation.
     @FunctionalInterface
     public interface Step {
@@ -37,14 +43,13 @@ public record RollingOperation(ClusterContext clusterContext, Progress progress)
             Function<List<T>, List<Step>> steps)
             throws InterruptedException {
         List<Outcome<Machine>> outcomes =
-                Rollout.careful(clusterContext)
-                        .run(
-                                batches,
-                                each ->
-                                        run(
-                                                new Batch(each.stream().map(machine).toList()),
-                                                steps.apply(each)),
-                                each -> each instanceof Outcome.Failed<Machine>);
+                rollout.run(
+                        batches,
+                        each ->
+                                run(
+                                        new Batch(each.stream().map(machine).toList()),
+                                        steps.apply(each)),
+                        each -> each instanceof Outcome.Failed<Machine>);
         int untried = batches.stream().mapToInt(List::size).sum() - outcomes.size();
         if (untried > 0) {
             progress.note(Words.count(untried, "machine") + " left untouched");

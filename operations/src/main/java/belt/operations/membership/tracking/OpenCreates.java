@@ -1,28 +1,35 @@
 package belt.operations.membership.tracking;
 
 import belt.core.Words;
-import belt.operations.Progress;
+import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
-import belt.operations.machines.machine.CreationOperations;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 /// Unfinished creates as operations. They stand in this folder's journal and not in the cluster, which may not exist yet.
 public final class OpenCreates {
-    private OpenCreates() {}
+    private final ClusterState cluster;
+    private final InstantSource clock;
 
-    /// The oldest first. One counts as running while its machines make progress.
-    public static List<ClusterOperation> of(ClusterContext clusterContext) {
-        Instant now = clusterContext.environment().clock().instant();
-        return new CreationOperations(clusterContext, Progress.NONE)
-                .open().stream().map(each -> of(each).at(now)).toList();
+    public OpenCreates(ClusterState cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
     }
 
-    public static Optional<ClusterOperation> find(ClusterContext clusterContext, String id) {
-        return of(clusterContext).stream().filter(each -> each.id().equals(id)).findFirst();
+    /// The oldest first. One counts as running while its machines make progress.
+    public List<ClusterOperation> list() {
+        Instant now = clock.instant();
+        return Creation.unfinished(ClusterLedger.of(cluster, clock), clock).stream()
+                .map(each -> of(each).at(now))
+                .toList();
+    }
+
+    public Optional<ClusterOperation> find(String id) {
+        return list().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     private static ClusterOperation of(Creation creation) {

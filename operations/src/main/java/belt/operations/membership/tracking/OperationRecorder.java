@@ -2,11 +2,12 @@ package belt.operations.membership.tracking;
 
 import belt.core.BeltException;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.tracking.ClusterOperation.State;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.CreatorLabel;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,20 +18,45 @@ import java.util.concurrent.TimeUnit;
 
 /// Lets everybody see an operation while this belt makes it, and continue it if this belt ends. A cluster that does
 /// not answer has no such record; the change is made all the same.
-///
-/// @param clusterContext the cluster
-/// @param command continues it, on any operator's machine
-/// @param cancel called between two nodes if somebody cancels it from elsewhere
-public record OperationRecorder(ClusterContext clusterContext, String command, Runnable cancel) {
+public final class OperationRecorder {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration FIRST_WORD = Duration.ofSeconds(1);
     private static final Duration LAST_WORD = Duration.ofSeconds(5);
+
+    private final ClusterState cluster;
+    private final Apis apis;
+    private final Environment environment;
+    private final Reporter out;
+    private final String command;
+    private final Runnable cancel;
+
+    /// @param command continues it, on any operator's machine
+    /// @param cancel called between two nodes if somebody cancels it from elsewhere
+    public OperationRecorder(
+            ClusterState cluster,
+            Apis apis,
+            Environment environment,
+            Reporter out,
+            String command,
+            Runnable cancel) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.environment = environment;
+        this.out = out;
+        this.command = command;
+        this.cancel = cancel;
+    }
 
     /// What takes long.
     @FunctionalInterface
     public interface Work {
         /// @param progress what it tells of its progress
         void run(Progress progress) throws InterruptedException;
+    }
+
+    /// The command that continues the operation.
+    public String command() {
+        return command;
     }
 
     /// Does the work.
@@ -57,7 +83,6 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
     /// In place of {@link #run} if there is no work: an earlier run may have done all of it, and ended before it could say so.
     public void nothingLeft() throws InterruptedException {
         try {
-            Apis apis = new AccessWiring(clusterContext.silent()).apis();
             new OperationRecords(apis).finish(command, now());
         } catch (BeltException e) {
             say("no record in the cluster was ended: " + e.getMessage());
@@ -88,7 +113,6 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
         @Override
         public void run() {
             try {
-                Apis apis = new AccessWiring(clusterContext.silent()).apis();
                 var records = new OperationRecords(apis);
                 Optional<ClusterOperation> record = begin(records);
                 if (record.isEmpty()) {
@@ -116,7 +140,7 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
         private Optional<ClusterOperation> begin(OperationRecords records)
                 throws InterruptedException {
             do {
-                if (Files.exists(clusterContext.cluster().folder().resolve("certs/cert.pem"))) {
+                if (Files.exists(cluster.folder().resolve("certs/cert.pem"))) {
                     try {
                         return Optional.of(records.begin(command, who(), now()));
                     } catch (BeltException e) {
@@ -140,14 +164,14 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
     }
 
     private void say(String line) {
-        clusterContext.out().detail(line);
+        out.detail(line);
     }
 
     private String who() {
-        return CreatorLabel.of(clusterContext.environment());
+        return CreatorLabel.of(environment);
     }
 
     private Instant now() {
-        return clusterContext.environment().clock().instant();
+        return environment.clock().instant();
     }
 }

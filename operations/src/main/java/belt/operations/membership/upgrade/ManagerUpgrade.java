@@ -5,15 +5,12 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizeOrder;
 import belt.operations.membership.power.ResizePlan;
-import belt.operations.membership.power.ResizeRun;
 import belt.operations.membership.rolling.Batch;
-import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.RecoveryWaiter;
-import belt.operations.membership.rolling.RollingOperation;
 import belt.operations.membership.rolling.StageProgress;
 import belt.operations.membership.upgrade.ManagerUpgradePlan.Step;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -36,7 +33,8 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
     /// @throws BeltException if one of them was not upgraded
     public void run(ManagerUpgradePlan plan) throws InterruptedException {
         progress.expect(plan.steps().size());
-        new RollingOperation(clusterContext, progress)
+        new MembershipWiring(clusterContext)
+                .rollingOperation(progress)
                 .run(
                         plan.steps().stream().map(List::of).toList(),
                         Step::machine,
@@ -72,7 +70,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
         /// A manager that cannot be upgraded is not demoted: it must be possible to log in, and the node bundle must be
         /// whole. One that gets another size may be stopped.
         void requireUpgradable(Machine machine) throws InterruptedException {
-            var provisioning = new NodeProvisioning(clusterContext, Progress.NONE);
+            var provisioning = new MachinesWiring(clusterContext).provisioning(Progress.NONE);
             for (Outcome<Plan> outcome : provisioning.pending(List.of(machine))) {
                 if (outcome instanceof Outcome.Failed<Plan>(_, var problem)) {
                     throw problem;
@@ -85,18 +83,20 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
             var stage = new StageProgress(progress);
             try {
                 if (size != null) {
-                    new ResizeRun(clusterContext, stage)
+                    new MembershipWiring(clusterContext)
+                            .resizeRun(stage)
                             .run(ResizeOrder.of(List.of(size), Managers.NONE));
                 }
                 Machine machine = clusterContext.cluster().inventory().latest(planned);
                 if (StoppedMachines.isRecorded(machine)) {
                     progress.state(machine.name(), "starting");
                     OutcomeSummary.require(
-                            new MachineOperations(clusterContext, stage).start(List.of(machine)),
+                            new MachinesWiring(clusterContext).power(stage).start(List.of(machine)),
                             "did not start");
                 }
                 boolean grewRunning = size != null && !size.down();
-                new MachineSteps(clusterContext, stage)
+                new MembershipWiring(clusterContext)
+                        .machineSteps(stage)
                         .updateDaemon(
                                 _ -> true,
                                 grewRunning

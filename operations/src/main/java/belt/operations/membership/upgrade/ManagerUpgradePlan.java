@@ -115,7 +115,9 @@ public record ManagerUpgradePlan(
                         : chosen;
         requireManagers(machines, byName.keySet());
         ResizePlan resize =
-                size.isPresent() ? ResizePlan.of(clusterContext, machines, size.get()) : null;
+                size.isPresent()
+                        ? ResizePlan.of(clusterContext.providers(), machines, size.get())
+                        : null;
         Map<String, Change> changes = new LinkedHashMap<>();
         if (resize != null) {
             resize.changes().forEach(change -> changes.put(change.machine().name(), change));

@@ -8,6 +8,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.rolling.Batch;
@@ -30,7 +31,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private NodeChanges nodes() {
-        return new NodeChanges(clusterContext, new AccessWiring(clusterContext).apis());
+        return new MembershipWiring(clusterContext).nodeChanges();
     }
 
     private NodeSummary current(NodeSummary node) throws InterruptedException {
@@ -65,8 +66,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
         return batch -> {
             moving.forEach(node -> progress.state(node.hostname(), "moving its tasks"));
             try {
-                var evacuation =
-                        new Evacuation(clusterContext, new AccessWiring(clusterContext).apis());
+                var evacuation = new MembershipWiring(clusterContext).evacuation();
                 evacuation.requireAsPlanned(moving, agreed);
                 evacuation.begin(moving);
                 batch.onAbort(_ -> sayDrained(moving));

@@ -7,9 +7,8 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.rolling.Batch;
-import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.rolling.RollingOperation;
 import belt.operations.membership.rolling.StageProgress;
@@ -38,7 +37,8 @@ public record NodeUpgrade(
     public List<Outcome<Machine>> run(NodeUpgradePlan plan, List<NodeSummary> nodes)
             throws InterruptedException {
         progress.expect(plan.steps().size());
-        return new RollingOperation(clusterContext, progress)
+        return new MembershipWiring(clusterContext)
+                .rollingOperation(progress)
                 .run(plan.batches(nodes, batch), Step::machine, this::steps);
     }
 
@@ -47,9 +47,10 @@ public record NodeUpgrade(
         planned.forEach(step -> step.execute(work));
         List<NodeSummary> moving = work.drained();
         var members = new MemberSteps(clusterContext, progress);
-        var machines = new MachineSteps(clusterContext, new StageProgress(progress));
+        var machines =
+                new MembershipWiring(clusterContext).machineSteps(new StageProgress(progress));
         RollingOperation.Step packages = each -> runCommands(work.commands(), each);
-        var evacuation = new Evacuation(clusterContext, new AccessWiring(clusterContext).apis());
+        var evacuation = new MembershipWiring(clusterContext).evacuation();
         var waiting = new HashMap<String, Long>();
         return List.of(
                 _ -> waiting.putAll(evacuation.runningWithClaims(moving)),

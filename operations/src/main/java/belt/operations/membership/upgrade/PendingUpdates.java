@@ -3,7 +3,7 @@ package belt.operations.membership.upgrade;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
@@ -26,7 +26,7 @@ final class PendingUpdates {
             throws InterruptedException {
         var updates = new HashMap<String, String>();
         for (Outcome<Plan> outcome :
-                new NodeProvisioning(clusterContext, Progress.NONE).pending(machines)) {
+                new MachinesWiring(clusterContext).provisioning(Progress.NONE).pending(machines)) {
             switch (outcome) {
                 case Outcome.Done<Plan>(var name, var plan) -> {
                     if (!plan.isEmpty()) {

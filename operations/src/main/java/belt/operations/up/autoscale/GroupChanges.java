@@ -14,19 +14,15 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.machine.MachineOrder;
-import belt.operations.machines.machine.OperatorAddress;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.machines.node.NodeProvisioning;
-import belt.operations.membership.join.Finishes;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.JoinFinish;
 import belt.operations.membership.join.JoinRole;
-import belt.operations.membership.join.JoinUserData;
-import belt.operations.membership.member.Evacuation;
-import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
@@ -91,10 +87,11 @@ final class GroupChanges {
         ClusterFile.Machines machines = group.machines();
         var labels = new HashMap<>(machines.machineLabels());
         labels.put(MachineLabels.AUTOSCALED, "true");
-        return new MachineOperations(context, Progress.NONE)
+        return new MachinesWiring(context)
+                .creator(Progress.NONE)
                 .request(
                         machines.provider(),
-                        new MachineOperations.MachineRequest(
+                        new MachineCreator.MachineRequest(
                                 names,
                                 machines.size(),
                                 machines.region(),
@@ -117,7 +114,8 @@ final class GroupChanges {
     }
 
     private List<NodeSummary> nodes(List<String> names) throws InterruptedException {
-        Map<String, NodeSummary> all = MachineNodes.of(new NodeChanges(context, apis).list());
+        Map<String, NodeSummary> all =
+                MachineNodes.of(new MembershipWiring(context).nodeChanges().list());
         return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
     }
 
@@ -183,11 +181,13 @@ final class GroupChanges {
                                                     .userData(type, machines.options())));
             request =
                     request.withSpec(
-                            new JoinUserData(context, progress)
+                            new MembershipWiring(context)
+                                    .joinUserData(progress)
                                     .of(request, type, machines.options(), JoinRole.WORKER));
-            var join = new JoinFinish(context, progress, JoinRole.WORKER);
+            var join = new MembershipWiring(context).joinFinish(progress, JoinRole.WORKER);
             MachineOrder order =
-                    new OperatorAddress(context)
+                    new MachinesWiring(context)
+                            .operatorAddress()
                             .guarded(
                                     type,
                                     new MachineOrder(
@@ -229,8 +229,8 @@ final class GroupChanges {
     }
 
     private CreationOperations creations() {
-        return new CreationOperations(
-                context, progress, new Finishes(context, progress)::firstBoot);
+        return new MachinesWiring(context)
+                .creations(progress, new MembershipWiring(context).finishes(progress)::firstBoot);
     }
 
     private List<Creation> open(Group group) {
@@ -260,7 +260,8 @@ final class GroupChanges {
                     () ->
                             finish(
                                     creations().resume(creation),
-                                    new JoinFinish(context, progress, JoinRole.WORKER)));
+                                    new MembershipWiring(context)
+                                            .joinFinish(progress, JoinRole.WORKER)));
             loadHello(creation.request().names());
         }
     }
@@ -291,7 +292,9 @@ final class GroupChanges {
                                         nodes(creation.request().names()).stream()
                                                 .map(NodeSummary::hostname))
                                 .collect(Collectors.toSet());
-                new JoinFinish(context, progress, JoinRole.WORKER).revoke(creation.tokens());
+                new MembershipWiring(context)
+                        .joinFinish(progress, JoinRole.WORKER)
+                        .revoke(creation.tokens());
                 paid |= !creations().rollback(creation, joined).isEmpty();
             }
             throw e;
@@ -305,7 +308,8 @@ final class GroupChanges {
                         .map(ServiceSummary::image)
                         .anyMatch(HelloSource::makes)) {
             OutcomeSummary.require(
-                    new NodeProvisioning(context, progress)
+                    new MachinesWiring(context)
+                            .provisioning(progress)
                             .withHello(true)
                             .provision(machines(names)),
                     "did not get the image hello");
@@ -349,11 +353,11 @@ final class GroupChanges {
             throw e;
         }
         List<Outcome<Machine>> removed =
-                new MachineOperations(context, progress).delete(machines(going));
+                new MachinesWiring(context).remover(progress).delete(machines(going));
         removed.stream()
                 .filter(Outcome.Failed.class::isInstance)
                 .forEach(each -> going.remove(each.node()));
-        each(nodes(going), new NodeChanges(context, apis)::remove);
+        each(nodes(going), new MembershipWiring(context).nodeChanges()::remove);
         OutcomeSummary.require(removed, "were not removed");
     }
 
@@ -365,7 +369,7 @@ final class GroupChanges {
         List<NodeSummary> going = removable(nodes, room);
         for (NodeSummary node : going) {
             if (node.ready() && !room.isEmpty(node)) {
-                new Evacuation(context, apis).drain(List.of(node));
+                new MembershipWiring(context).evacuation().drain(List.of(node));
             }
         }
         // what global services run there gets its time to end
@@ -374,7 +378,7 @@ final class GroupChanges {
                         .filter(node -> node.ready() && room.isEmpty(node) && !room.isUnused(node))
                         .gather(Gatherers.windowFixed(MAX_DRAINED))
                         .toList()) {
-            new Evacuation(context, apis).drain(some);
+            new MembershipWiring(context).evacuation().drain(some);
         }
         Set<String> wereUp =
                 going.stream()

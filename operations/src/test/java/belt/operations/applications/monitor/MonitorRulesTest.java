@@ -5,8 +5,8 @@ import static belt.operations.machines.firewall.FirewallWorld.EAST;
 import static belt.operations.machines.firewall.FirewallWorld.OCEAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.FirewallWorld;
-import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.RuleChange;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ class MonitorRulesTest {
 
     private List<String> apply(List<RuleChange> changes) throws InterruptedException {
         for (RuleChange change : changes) {
-            new KeptRules(world.context).apply(change);
+            new MachinesWiring(world.context).keptRules().apply(change);
         }
         return changes.stream().map(each -> each.planned().line()).toList();
     }

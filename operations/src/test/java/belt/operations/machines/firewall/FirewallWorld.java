@@ -3,7 +3,8 @@ package belt.operations.machines.firewall;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.applications.compose.SilentEnvironment;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.CommandSession;
@@ -82,15 +83,15 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
                         });
     }
 
-    public MachineOperations machines() {
-        return new MachineOperations(context, Progress.NONE);
+    public MachineCreator machines() {
+        return new MachinesWiring(context).creator(Progress.NONE);
     }
 
     /// Makes machines as `up` does.
     public void create(String provider, String region, String... names)
             throws InterruptedException {
         var request =
-                new MachineOperations.MachineRequest(
+                new MachineCreator.MachineRequest(
                         List.of(names),
                         provider.equals(AWS) ? "t3.micro" : "s-1vcpu-1gb",
                         region,
@@ -117,15 +118,15 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
             throws InterruptedException {
         try (MachineProvider open = context.providers().open(provider)) {
             var firewall =
-                    new ClusterFirewall(
-                            context,
-                            open,
-                            List.of(operator),
-                            published.map(words ->
-                                    words.stream()
-                                            .map(word -> PortRange.find(word).orElseThrow())
-                                            .toList()),
-                            Optional.empty());
+                    new MachinesWiring(context)
+                            .firewall(
+                                    open,
+                                    List.of(operator),
+                                    published.map(words ->
+                                            words.stream()
+                                                    .map(word -> PortRange.find(word).orElseThrow())
+                                                    .toList()),
+                                    Optional.empty());
             firewall.apply(firewall.plan());
         }
     }

@@ -5,6 +5,8 @@ import static belt.operations.machines.firewall.FirewallWorld.EAST;
 import static belt.operations.machines.firewall.FirewallWorld.OCEAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.operations.Progress;
+import belt.operations.machines.MachinesWiring;
 import belt.provider.MachineProvider;
 import belt.provider.Site;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ class SiteRulesTest {
     }
 
     private SiteRules rules() {
-        return new SiteRules(world.context);
+        return new MachinesWiring(world.context).siteRules();
     }
 
     private String address(String machine) {
@@ -85,9 +87,9 @@ class SiteRulesTest {
         world.create(OCEAN, "fra1", "c");
         rules().admit(() -> Set.of("a", "c"));
         String first = address("a");
-        world.machines().stop(List.of(world.machine("a")));
+        new MachinesWiring(world.context).power(Progress.NONE).stop(List.of(world.machine("a")));
         assertThat(world.oceanRules()).noneMatch(rule -> rule.contains(first));
-        world.machines().start(List.of(world.machine("a")));
+        new MachinesWiring(world.context).power(Progress.NONE).start(List.of(world.machine("a")));
         assertThat(address("a")).isNotEqualTo(first);
         assertThat(world.oceanRules()).filteredOn(rule -> rule.contains(address("a"))).hasSize(2);
         rules().dismiss("a");
@@ -101,7 +103,9 @@ class SiteRulesTest {
         List<String> ec2 = world.ec2Rules(EAST);
         List<String> ocean = world.oceanRules();
         rules().admit(() -> Set.of("a", "c"));
-        world.machines().delete(List.of(world.machine("c")));
+        new MachinesWiring(world.context)
+                .remover(Progress.NONE)
+                .delete(List.of(world.machine("c")));
         assertThat(world.ec2Rules(EAST)).isEqualTo(ec2);
         assertThat(world.oceanRules()).containsExactlyInAnyOrderElementsOf(ocean);
         assertThat(rules().exist()).isFalse();

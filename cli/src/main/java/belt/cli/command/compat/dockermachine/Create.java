@@ -10,11 +10,11 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.operations.Progress;
 import belt.operations.access.api.Endpoint;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.node.NodeBundles;
-import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -64,9 +64,8 @@ final class Create implements Command {
             String size,
             Map<String, String> options,
             Map<String, String> labels) {
-        MachineOperations.MachineRequest desired() {
-            return new MachineOperations.MachineRequest(
-                    List.of(name), size, "", "", labels, options);
+        MachineCreator.MachineRequest desired() {
+            return new MachineCreator.MachineRequest(List.of(name), size, "", "", labels, options);
         }
     }
 
@@ -187,9 +186,9 @@ final class Create implements Command {
         try {
             requireSameReach(order);
             HostRequirements needs = HostRequirements.of(order.type());
-            needs.requireNoBlocker(call.invocation(), order.type());
+            new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(order.type());
             if (call.access().writes()) {
-                needs.ensurePackages(call.invocation());
+                new MachinesWiring(call.invocation()).hostSetup().ensurePackages(needs);
             }
             String key = new WorkspaceWiring(order.clusterContext()).keys().sshPublicKey();
             try (MachineProvider open =
@@ -273,7 +272,8 @@ final class Create implements Command {
                     try (Progress progress = call.progress("create")) {
                         progress.expect(1);
                         var outcomes =
-                                new MachineOperations(clusterContext, progress)
+                                new MachinesWiring(clusterContext)
+                                        .creator(progress)
                                         .create(order.type().name(), order.desired());
                         OutcomeSummary.require(outcomes, "were not made");
                         List<Machine> made = OutcomeSummary.values(outcomes);
@@ -289,7 +289,8 @@ final class Create implements Command {
                         call.out().line("Waiting for SSH to be available...");
                         call.out().line("Installing Docker...");
                         OutcomeSummary.require(
-                                new NodeProvisioning(clusterContext, progress)
+                                new MachinesWiring(clusterContext)
+                                        .provisioning(progress)
                                         .withEngine(settings)
                                         .provision(made),
                                 "were made, but are no nodes yet");

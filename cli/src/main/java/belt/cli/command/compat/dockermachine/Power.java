@@ -15,9 +15,8 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.membership.member.Outage;
-import belt.operations.membership.power.PowerRun;
+import belt.operations.machines.machine.MachinePower;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineProblem;
@@ -98,7 +97,7 @@ final class Power implements Command {
     private PlannedChange plan(Machine machine) {
         return alreadyThere(machine)
                 ? PlannedChange.keep(
-                        "machine", machine.name(), "is " + MachineOperations.word(machine.state()))
+                        "machine", machine.name(), "is " + MachinePower.word(machine.state()))
                 : PlannedChange.update("machine", machine.name(), change.word());
     }
 
@@ -136,7 +135,8 @@ final class Power implements Command {
                                                 Nodes.isNode(clusterContext.cluster(), each))) {
                             call.out().line("Waiting for SSH to be available...");
                         }
-                        return new PowerRun(clusterContext, progress)
+                        return new MembershipWiring(clusterContext)
+                                .powerRun(progress)
                                 .run(change, machines, managers);
                     }
                 });
@@ -150,7 +150,7 @@ final class Power implements Command {
         }
         Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
-        var outage = new Outage(clusterContext, managers, names);
+        var outage = new MembershipWiring(clusterContext).outage(managers, names);
         boolean restarts = change == PowerChange.RESTART;
         (restarts ? managers.doubtAbout(names) : managers.lossWithout(names))
                 .ifPresent(call.out()::warn);

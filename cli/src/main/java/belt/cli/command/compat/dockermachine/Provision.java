@@ -7,8 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.upgrade.Repair;
 import belt.operations.Progress;
-import belt.operations.machines.node.EngineMove;
-import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -93,7 +92,7 @@ final class Provision implements Command {
                 .run(() -> {
                     try (Progress progress = call.progress(verb)) {
                         progress.expect(machines.size());
-                        var work = new NodeProvisioning(clusterContext, progress);
+                        var work = new MachinesWiring(clusterContext).provisioning(progress);
                         if (certificates) {
                             work = work.withFreshCertificates();
                         } else if (call.find(os).isPresent()) {
@@ -106,7 +105,9 @@ final class Provision implements Command {
                                             System.getProperty("user.name", "operator"));
                         }
                         call.out().line("Waiting for SSH to be available...");
-                        EngineMove.run(call.invocation(), clusterContext, machines)
+                        new MachinesWiring(clusterContext)
+                                .engineMove()
+                                .run(machines)
                                 .forEach(name ->
                                         call.out()
                                                 .line(

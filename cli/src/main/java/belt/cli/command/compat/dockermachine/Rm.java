@@ -13,9 +13,8 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.machine.MachineOperations;
-import belt.operations.membership.member.NodeCleanup;
-import belt.operations.membership.member.Outage;
+import belt.operations.machines.machine.MachineRemover;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
@@ -79,12 +78,12 @@ final class Rm implements Command {
                 .run(() -> {
                     try (Progress progress = call.progress("rm")) {
                         progress.expect(machines.size());
-                        new NodeCleanup(clusterContext, progress).run(machines);
+                        new MembershipWiring(clusterContext).nodeCleanup(progress).run(machines);
                         remove(
                                 call,
                                 clusterContext,
                                 machines,
-                                new MachineOperations(clusterContext, progress));
+                                new MachinesWiring(clusterContext).remover(progress));
                     }
                     for (RelocationGuard guard : guards) {
                         guard.reassignClaims();
@@ -104,7 +103,10 @@ final class Rm implements Command {
             managers.lossWithout(names).ifPresent(call.out()::warn);
             var guard =
                     new RelocationGuard(
-                            call, new Outage(clusterContext, managers, names).ofRemoval());
+                            call,
+                            new MembershipWiring(clusterContext)
+                                    .outage(managers, names)
+                                    .ofRemoval());
             guard.show();
             return Optional.of(guard).filter(_ -> managers.lossWithout(names).isEmpty());
         }
@@ -112,10 +114,7 @@ final class Rm implements Command {
     }
 
     private void remove(
-            Call call,
-            ClusterContext clusterContext,
-            List<Machine> machines,
-            MachineOperations work)
+            Call call, ClusterContext clusterContext, List<Machine> machines, MachineRemover work)
             throws InterruptedException {
         List<Outcome<Machine>> outcomes;
         try {

@@ -7,7 +7,7 @@ import belt.cli.command.Spec;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.machines.machine.MachineOperations;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.upgrade.PackageUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -60,7 +60,7 @@ final class Upgrade implements Command {
             return machine;
         }
         call.out().line("Starting machine so machine can be upgraded...");
-        var outcomes = new MachineOperations(clusterContext, progress).start(List.of(machine));
+        var outcomes = new MachinesWiring(clusterContext).power(progress).start(List.of(machine));
         OutcomeSummary.require(outcomes, "were not started");
         return OutcomeSummary.values(outcomes).getFirst();
     }

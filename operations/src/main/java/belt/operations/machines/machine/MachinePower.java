@@ -1,0 +1,133 @@
+package belt.operations.machines.machine;
+
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.provider.Capability;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.MachineSize;
+import belt.provider.MachineState;
+import belt.provider.ProviderType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// Starts, stops and resizes machines at their providers. The caller holds the cluster's lock.
+public final class MachinePower {
+    private final ClusterProviders providers;
+    private final StateWaiter stateWaiter;
+    private final InventoryUpdates inventory;
+    private final Progress progress;
+
+    public MachinePower(
+            ClusterProviders providers,
+            StateWaiter stateWaiter,
+            InventoryUpdates inventory,
+            Progress progress) {
+        this.providers = providers;
+        this.stateWaiter = stateWaiter;
+        this.inventory = inventory;
+        this.progress = progress;
+    }
+
+    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
+        return perProvider(
+                machines, Capability.STOP_START, MachineState.ACTIVE, MachineProvider::start);
+    }
+
+    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
+        return perProvider(
+                machines, Capability.STOP_START, MachineState.STOPPED, MachineProvider::stop);
+    }
+
+    /// Restarts machines: in one call where the provider can, else by stopping and starting.
+    public List<Outcome<Machine>> restart(Collection<Machine> machines)
+            throws InterruptedException {
+        var groups = byProvider(machines);
+        boolean all =
+                groups.keySet().stream()
+                        .allMatch(name -> providers.type(name).can(Capability.RESTART));
+        if (all) {
+            return perProvider(
+                    machines, Capability.RESTART, MachineState.ACTIVE, MachineProvider::restart);
+        }
+        List<Outcome<Machine>> stopped = stop(machines);
+        OutcomeSummary.require(stopped, "were not stopped");
+        return start(OutcomeSummary.values(stopped));
+    }
+
+    /// Stops machines as if their power was cut.
+    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
+        return perProvider(
+                machines, Capability.STOP_START, MachineState.STOPPED, MachineProvider::kill);
+    }
+
+    /// Gives machines another size; where their provider requires that, they are stopped already.
+    ///
+    /// @param size in the providers' spelling
+    /// @param state what they are in before it and after it
+    public List<Outcome<Machine>> resize(
+            Collection<Machine> machines, String size, MachineState state)
+            throws InterruptedException {
+        return perProvider(
+                machines,
+                Capability.RESIZE,
+                state,
+                (provider, those) -> provider.resize(those, provider.size(size)));
+    }
+
+    /// Whether a machine is of this size. Local ones are named by what they have.
+    public static boolean has(Machine machine, MachineSize size) {
+        return machine.size().equals(size.text())
+                || machine.provider().equals("local")
+                        && machine.memoryBytes() == size.memoryBytes()
+                        && machine.cpus() == size.cpus();
+    }
+
+    private interface Change {
+        List<Outcome<Machine>> apply(MachineProvider provider, Collection<Machine> machines)
+                throws InterruptedException;
+    }
+
+    private List<Outcome<Machine>> perProvider(
+            Collection<Machine> machines, Capability needed, MachineState wanted, Change change)
+            throws InterruptedException {
+        var groups = byProvider(machines);
+        for (String name : groups.keySet()) { // check all before changing the first
+            ProviderType type = providers.type(name);
+            if (!type.can(needed)) {
+                throw needed.missing(type);
+            }
+        }
+        var outcomes = new ArrayList<Outcome<Machine>>();
+        for (var group : groups.entrySet()) {
+            try (MachineProvider provider = providers.open(group.getKey(), progress)) {
+                outcomes.addAll(
+                        stateWaiter.await(
+                                provider,
+                                wanted,
+                                change.apply(provider, group.getValue()),
+                                needed == Capability.RESTART));
+            }
+        }
+        inventory.remember(outcomes);
+        return outcomes;
+    }
+
+    private static Map<String, List<Machine>> byProvider(Collection<Machine> machines) {
+        var groups = new LinkedHashMap<String, List<Machine>>();
+        machines.forEach(machine ->
+                groups.computeIfAbsent(machine.provider(), _ -> new ArrayList<>()).add(machine));
+        return groups;
+    }
+
+    /// A state as it stands in tables.
+    public static String word(MachineState state) {
+        return state.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,252 @@
+package belt.operations.membership;
+
+import belt.client.NodeSummary;
+import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
+import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.data.volume.VolumeMover;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.machine.MachinePower;
+import belt.operations.machines.node.NodeBundles;
+import belt.operations.membership.join.ClusterInit;
+import belt.operations.membership.join.ClusterPool;
+import belt.operations.membership.join.Finishes;
+import belt.operations.membership.join.JoinFinish;
+import belt.operations.membership.join.JoinNetwork;
+import belt.operations.membership.join.JoinRole;
+import belt.operations.membership.join.JoinUserData;
+import belt.operations.membership.join.Joiner;
+import belt.operations.membership.join.SiteSurvey;
+import belt.operations.membership.member.DrainWaiter;
+import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.MemberRemoval;
+import belt.operations.membership.member.NodeChanges;
+import belt.operations.membership.member.NodeCleanup;
+import belt.operations.membership.member.NodeReplacement;
+import belt.operations.membership.member.NodeUninstaller;
+import belt.operations.membership.member.Outage;
+import belt.operations.membership.member.ReplacementChecks;
+import belt.operations.membership.power.PowerRun;
+import belt.operations.membership.power.ResizeRun;
+import belt.operations.membership.rolling.MachineSteps;
+import belt.operations.membership.rolling.Reboots;
+import belt.operations.membership.rolling.RecoveryWaiter;
+import belt.operations.membership.rolling.RollingNodeUpdate;
+import belt.operations.membership.rolling.RollingOperation;
+import belt.operations.membership.rolling.StageProgress;
+import belt.operations.membership.tracking.OpenCreates;
+import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.workspace.WorkspaceWiring;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.state.ClusterState;
+import java.util.List;
+import java.util.Set;
+
+/// Builds the classes of the `membership` subject for a command.
+public final class MembershipWiring {
+    private final Invocation context;
+    private final WorkspaceWiring workspace;
+    private final AccessWiring access;
+    private final MachinesWiring machines;
+
+    /// For the cluster that the command works on.
+    public MembershipWiring(Invocation context) {
+        this.context = context;
+        this.workspace = new WorkspaceWiring(context);
+        this.access = new AccessWiring(context);
+        this.machines = new MachinesWiring(context);
+    }
+
+    /// For the given cluster.
+    public MembershipWiring(Invocation invocation, ClusterState cluster) {
+        this(ClusterContext.lazy(invocation, cluster));
+    }
+
+    public ClusterPool clusterPool() {
+        return new ClusterPool(context.cluster(), workspace.providers(), context.out());
+    }
+
+    public SiteSurvey siteSurvey() {
+        return new SiteSurvey(context.cluster(), workspace.providers(), context.out());
+    }
+
+    public ClusterInit clusterInit() {
+        return new ClusterInit(access.apis(), clusterPool(), machines.managerRules());
+    }
+
+    public Joiner joiner() {
+        var network =
+                new JoinNetwork(
+                        this::siteSurvey,
+                        machines.wireGuard(),
+                        machines.managerRules(),
+                        machines.siteRules());
+        return new Joiner(
+                context.cluster(),
+                access.apis(),
+                network,
+                clusterPool(),
+                access.ssh(),
+                access.polling(),
+                context.limits().parallel());
+    }
+
+    public Finishes finishes(Progress progress) {
+        return new Finishes(
+                () -> machines.provisionFinish(progress), role -> joinFinish(progress, role));
+    }
+
+    public JoinFinish joinFinish(Progress progress, JoinRole role) {
+        return new JoinFinish(
+                context.cluster(),
+                workspace.providers(),
+                access.apis(),
+                workspace.keys(),
+                context.environment().clock(),
+                context.interrupts(),
+                context.limits().timeout(),
+                progress,
+                role);
+    }
+
+    public JoinUserData joinUserData(Progress progress) {
+        return new JoinUserData(
+                context.cluster(),
+                workspace.providers(),
+                access.apis(),
+                access.ssh(),
+                this::siteSurvey,
+                machines.wireGuard(),
+                NodeBundles.of(context.environment()),
+                progress);
+    }
+
+    public NodeChanges nodeChanges() {
+        return new NodeChanges(access.apis(), machines.managerRules(), access.polling());
+    }
+
+    public Evacuation evacuation() {
+        return new Evacuation(
+                access.apis(),
+                nodeChanges(),
+                new DrainWaiter(
+                        access.apis(),
+                        context.environment().clock(),
+                        context.out(),
+                        context.interrupts(),
+                        context.limits().timeout()),
+                new ClaimReassigner(ClusterContext.lazy(context, context.cluster()), access.apis()),
+                access.polling(),
+                context.prompt(),
+                context.out());
+    }
+
+    public MemberRemoval memberRemoval(Progress progress, List<NodeSummary> nodes) {
+        return new MemberRemoval(
+                access.apis(), nodeChanges(), context.out(), context.interrupts(), progress, nodes);
+    }
+
+    public NodeCleanup nodeCleanup(Progress progress) {
+        var uninstaller =
+                new NodeUninstaller(
+                        access.apis(),
+                        workspace.keys(),
+                        access.keyDelivery(),
+                        context.environment().clock(),
+                        context.out(),
+                        context.interrupts(),
+                        progress);
+        return new NodeCleanup(
+                context.cluster(),
+                access.ssh(),
+                uninstaller,
+                context.out(),
+                context.limits().parallel());
+    }
+
+    public ReplacementChecks replacementChecks() {
+        return new ReplacementChecks(context.cluster(), access.apis());
+    }
+
+    public NodeReplacement nodeReplacement(Progress progress) {
+        return new NodeReplacement(
+                context.cluster(),
+                access.apis(),
+                nodeChanges(),
+                joiner(),
+                evacuation(),
+                new VolumeMover(
+                        ClusterContext.lazy(context, context.cluster()),
+                        () -> new StageProgress(progress)),
+                context.out(),
+                progress);
+    }
+
+    public Outage outage(Managers managers, Set<String> names) {
+        return new Outage(silentApis(), managers, names);
+    }
+
+    public RollingOperation rollingOperation(Progress progress) {
+        return new RollingOperation(machines.carefulRollout(), progress);
+    }
+
+    public MachineSteps machineSteps(Progress progress) {
+        MachinePower power = machines.power(progress);
+        return new MachineSteps(
+                context.cluster(),
+                power,
+                new Reboots(
+                        workspace.providers(),
+                        power,
+                        access.ssh(),
+                        context.limits(),
+                        context.interrupts()),
+                daemon -> recoveryWaiter(progress, daemon),
+                progress);
+    }
+
+    private RecoveryWaiter recoveryWaiter(Progress progress, RecoveryWaiter.Daemon daemon) {
+        return new RecoveryWaiter(
+                access.apis(),
+                machines.provisioning(progress),
+                context.out(),
+                context.interrupts(),
+                context.limits().timeout(),
+                progress,
+                daemon);
+    }
+
+    public RollingNodeUpdate rollingNodeUpdate(Progress progress) {
+        return new RollingNodeUpdate(
+                machines.managerSearch(), machineSteps(progress), rollingOperation(progress));
+    }
+
+    public PowerRun powerRun(Progress progress) {
+        return new PowerRun(context.cluster(), machineSteps(progress), rollingOperation(progress));
+    }
+
+    public ResizeRun resizeRun(Progress progress) {
+        return new ResizeRun(context.cluster(), machineSteps(progress), rollingOperation(progress));
+    }
+
+    public OpenCreates openCreates() {
+        return new OpenCreates(context.cluster(), context.environment().clock());
+    }
+
+    public OperationRecorder operationRecorder(String command, Runnable cancel) {
+        return new OperationRecorder(
+                context.cluster(),
+                silentApis(),
+                context.environment(),
+                context.out(),
+                command,
+                cancel);
+    }
+
+    private Apis silentApis() {
+        return new AccessWiring(context.silent()).apis();
+    }
+}

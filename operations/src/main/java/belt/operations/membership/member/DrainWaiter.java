@@ -1,0 +1,116 @@
+package belt.operations.membership.member;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.StopRequest;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.service.StallDetector;
+import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Waits until the tasks of drained nodes have stopped and their replacements run.
+public final class DrainWaiter {
+    private static final Duration INTERVAL = Duration.ofMillis(300);
+
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+    private final Apis apis;
+    private final InstantSource clock;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final Duration timeout;
+
+    public DrainWaiter(
+            Apis apis, InstantSource clock, Reporter out, StopRequest stop, Duration timeout) {
+        this.apis = apis;
+        this.clock = clock;
+        this.out = out;
+        this.stop = stop;
+        this.timeout = timeout;
+    }
+
+    /// @param before the number of running tasks to reach, by service id
+    void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
+        var stalls = new HashMap<String, StallDetector>();
+        Deadline deadline = Deadline.in(timeout);
+        Set<String> missing = Set.of();
+        do {
+            stop.check();
+            try {
+                ClusterClient client = apis.manager().client();
+                // in this order: a task that is being stopped still counts for its service
+                boolean ending = anyEnds(client, ids);
+                missing = missing(client, before, stalls);
+                if (missing.isEmpty() && !ending) {
+                    return;
+                }
+            } catch (BeltException.Unreachable e) { // a new leader is being elected
+                out.detail(String.valueOf(e.getMessage()));
+            }
+        } while (deadline.pause(INTERVAL));
+        throw new BeltException.StillRunning(
+                        ServiceProblem.NO_ROOM,
+                        missing.isEmpty()
+                                ? "its tasks did not end in time"
+                                : String.join(", ", missing) + " did not start elsewhere in time")
+                .withRemedy("belt service ls");
+    }
+
+    static List<TaskSummary> runningOn(ClusterClient client, Set<String> ids) {
+        return client.tasks().list(Map.of("node", List.copyOf(ids))).stream()
+                .filter(TaskSummary::running)
+                .toList();
+    }
+
+    /// Whether a task still has to end. Those of a node that is down cannot, and run elsewhere already.
+    private static boolean anyEnds(ClusterClient client, Set<String> ids) {
+        return runningOn(client, ids).stream()
+                .map(TaskSummary::nodeId)
+                .distinct()
+                .anyMatch(id -> client.nodes().require(id).ready());
+    }
+
+    /// Names of services with fewer running tasks than before.
+    private Set<String> missing(
+            ClusterClient client, Map<String, Long> before, Map<String, StallDetector> stalls) {
+        var missing = new HashSet<String>();
+        for (ServiceSummary service : client.services().list()) {
+            Long wanted = before.get(service.id());
+            if (wanted == null || service.running() >= Math.min(wanted, service.desired())) {
+                continue;
+            }
+            missing.add(service.name());
+            stalls.computeIfAbsent(service.id(), _ -> new StallDetector())
+                    .look(
+                            client.tasks()
+                                    .list(
+                                            Map.of(
+                                                    "service",
+                                                    List.of(service.id()),
+                                                    "_up-to-date",
+                                                    List.of("true"))),
+                            RESTART_DELAY,
+                            clock.instant())
+                    .ifPresent(stall -> {
+                        throw new BeltException.Refused(
+                                        ServiceProblem.NO_ROOM,
+                                        "tasks of "
+                                                + service.name()
+                                                + " cannot run elsewhere: "
+                                                + stall.reason())
+                                .withRemedy("belt service ps " + service.name());
+                    });
+        }
+        return missing;
+    }
+}
