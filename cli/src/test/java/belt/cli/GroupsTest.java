@@ -12,7 +12,6 @@ import belt.model.Availability;
 import belt.model.LocalVolume;
 import belt.model.NodeDescription;
 import belt.model.NodeVolumes;
-import belt.model.group.GroupLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,14 +55,6 @@ class GroupsTest {
         cluster.close();
     }
 
-    /// What `belt up` stores.
-    private void rules(int min, int max) {
-        String text =
-                "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}"
-                        .formatted(min, max);
-        cluster.api().cluster().change(spec -> spec.withLabel(GroupLabels.RULES, text));
-    }
-
     /// Makes workers as an operator does, without the group's labels.
     private void join(String names) {
         cluster.belt("create 1gb '" + names + "' --driver booting --join worker");
@@ -101,7 +92,7 @@ class GroupsTest {
 
     @Test
     void growsWithItsTasksUpToItsMaxAndKeepsTheMachineWithData() {
-        rules(1, 3);
+        cluster.storePool(1, 3);
         join("pool1");
         assertThat(cluster.belt("why pool").out)
                 .contains("1 ready node, min 1, max 3", "no controller runs");
@@ -130,7 +121,7 @@ class GroupsTest {
 
     @Test
     void movesTheTasksOfAMachineThatIsNotNeeded() {
-        rules(2, 2);
+        cluster.storePool(2, 2);
         running.start();
         Await.until(
                 "both have their labels",
@@ -142,7 +133,7 @@ class GroupsTest {
         cluster.belt(
                 "service create --name web --constraint node.labels.tier==web --replicas 2 example/web");
         assertThat(cluster.tasks().values()).containsExactlyInAnyOrder("pool1", "pool2");
-        rules(1, 2);
+        cluster.storePool(1, 2);
         awaitLater("drains and removes pool2");
         awaitPool("pool1");
         assertThat(cluster.tasks().values()).containsExactly("pool1", "pool1");
@@ -150,7 +141,7 @@ class GroupsTest {
 
     @Test
     void replacesANodeThatStaysDown() {
-        rules(3, 4);
+        cluster.storePool(3, 4);
         join("pool[1:3]");
         TestNode dead = cluster.hosts().nodes().node("pool2");
         dead.powerOff();
@@ -172,7 +163,7 @@ class GroupsTest {
 
     @Test
     void paysForOneMachineAtATimeWhileTheyDoNotJoinAndThenGivesUp() {
-        rules(3, 3);
+        cluster.storePool(3, 3);
         guests.joining(false);
         running.start();
         awaitLater("given up after 3 attempts");
@@ -192,7 +183,7 @@ class GroupsTest {
 
     @Test
     void keepsIdleMachinesThatHoldDataOrCannotTell() {
-        rules(0, 4);
+        cluster.storePool(0, 4);
         join("pool[1:4]");
         restartWith("pool1", machine -> machine.holding(() -> UPLOADS));
         restartWith(
@@ -227,7 +218,7 @@ class GroupsTest {
 
     @Test
     void healsAroundDeadMachinesThatMayHoldData() {
-        rules(2, 2);
+        cluster.storePool(2, 2);
         join("pool[1:2]");
         TestNode withData = restartWith("pool1", machine -> machine.holding(() -> UPLOADS));
         cluster.await(

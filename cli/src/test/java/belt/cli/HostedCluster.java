@@ -12,8 +12,9 @@ import belt.core.Sha256;
 import belt.core.ShellWords;
 import belt.daemon.testkit.Await;
 import belt.model.Availability;
-import belt.model.ClusterSpec;
-import belt.operations.membership.tracking.ClusterOperation;
+import belt.model.TypedResource;
+import belt.model.state.GroupPolicy;
+import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// An operator's folder and the cluster that belt has made from it on {@link Hosts}: three managers, two workers, and a provisioned
 /// machine that is in no cluster. Which machine has which part changes as tests replace nodes.
@@ -217,17 +219,41 @@ final class HostedCluster implements AutoCloseable {
     }
 
     /// The records of operations that have not ended, by their numbers.
-    Map<String, String> openOperations() {
-        var open = new HashMap<String, String>();
-        ClusterSpec spec = api().cluster().inspect().spec();
-        spec.labels()
-                .forEach((label, record) -> {
-                    if (label.startsWith(ClusterOperation.LABEL)
-                            && !record.matches(".*\"state\":\"(done|failed)\".*")) {
-                        open.put(label.substring(ClusterOperation.LABEL.length()), record);
-                    }
-                });
-        return open;
+    Map<String, OperationRecord> openOperations() {
+        return api().resources().list(OperationRecord.KIND).stream()
+                .filter(each ->
+                        each.value().state() != OperationRecord.State.DONE
+                                && each.value().state() != OperationRecord.State.FAILED)
+                .collect(Collectors.toMap(TypedResource::name, TypedResource::value));
+    }
+
+    /// Stores the autoscaled group `pool[1:9]`, as `belt up` does.
+    void storePool(int min, int max) {
+        var pool =
+                new GroupPolicy.MachineGroup(
+                        "pool[1:9]",
+                        min,
+                        max,
+                        "booting",
+                        "1gb",
+                        "",
+                        "",
+                        "",
+                        true,
+                        Map.of("tier", "web"),
+                        Map.of());
+        GroupPolicy defaults = GroupPolicy.NONE;
+        api().resources()
+                .put(
+                        GroupPolicy.KIND,
+                        GroupPolicy.NAME,
+                        new GroupPolicy(
+                                List.of(pool),
+                                defaults.controller(),
+                                defaults.budget(),
+                                defaults.replacements(),
+                                defaults.down(),
+                                defaults.idle()));
     }
 
     /// Nothing is left of any change: it is the cluster of the beginning, whichever machines it has.

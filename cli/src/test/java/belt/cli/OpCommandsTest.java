@@ -7,6 +7,7 @@ import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
 import belt.client.TaskSummary;
 import belt.model.Availability;
+import belt.model.state.OperationRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ class OpCommandsTest {
                                 cluster.await(
                                         "its record", () -> !cluster.openOperations().isEmpty());
                                 cluster.belt("op cancel " + open(cluster));
-                                Map<String, String> asked = cluster.openOperations();
+                                Map<String, OperationRecord> asked = cluster.openOperations();
                                 cluster.await(
                                         "its next record",
                                         () -> !cluster.openOperations().equals(asked));

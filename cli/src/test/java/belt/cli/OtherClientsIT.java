@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.TestNode;
-import belt.model.group.GroupLabels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +85,7 @@ class OtherClientsIT {
 
     private void dockerPyKeepsLabels() throws Exception {
         cluster.belt("node update --label-add belt.builder=true --label-add old=1 node4");
-        cluster.api().cluster().setLabel(GroupLabels.RULES, "{}");
+        cluster.api().cluster().setLabel("belt.groups.rules", "{}");
         run(
                 """
                 /usr/bin/python3 - <<'END'
@@ -100,7 +99,7 @@ class OtherClientsIT {
                 END
                 """);
         assertThat(cluster.api().cluster().inspect().labels())
-                .containsKeys("team", GroupLabels.RULES);
+                .containsKeys("team", "belt.groups.rules");
         assertThat(cluster.labels("node4")).containsOnlyKeys("team", "belt.builder");
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");
         assertThat(

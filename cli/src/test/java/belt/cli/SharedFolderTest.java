@@ -18,6 +18,7 @@ import belt.core.Bytes;
 import belt.core.StopRequest;
 import belt.core.testkit.Ports;
 import belt.daemon.testkit.Await;
+import belt.model.state.MirrorPart;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.MirroredFolder;
@@ -281,7 +282,10 @@ class SharedFolderTest {
     void dockersApiKnowsNothingOfTheMirrorAndOnlyAdminsGetItsKeys() throws Exception {
         create(owner, "w1");
         operator("ci", OperatorRole.DEPLOY);
-        String id = served.nodes().store().read(view -> view.files().iterator().next().id());
+        String id =
+                served.nodes()
+                        .store()
+                        .read(view -> view.resources(MirrorPart.KIND).iterator().next().secretId());
 
         assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
         assertThatThrownBy(() -> api.files().remove(SharedFile.Kind.SECRET, id))

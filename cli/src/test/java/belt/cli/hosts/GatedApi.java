@@ -9,7 +9,7 @@ import java.io.IOException;
 /// forwards, and not what a test asks by itself.
 record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
     /// By it a command keeps the record of its operation, on a thread and at times of its own.
-    private static final String RECORD = "/swarm/update";
+    private static final String RECORD = "/belt/v1/resources/";
 
     /// And by this its lease.
     private static final String MIRROR = "/belt/v1/mirror";
@@ -22,7 +22,7 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
             return;
         }
         String what = exchange.method() + " " + exchange.path().replaceAll("[0-9a-z]{25}", "ID");
-        if (exchange.path().equals(RECORD) || exchange.path().startsWith(MIRROR)
+        if (exchange.path().startsWith(RECORD) || exchange.path().startsWith(MIRROR)
                 ? gate.isShut()
                 : !gate.pass(what)) {
             exchange.cut(new IOException("belt is shut out"));

@@ -126,6 +126,10 @@ public final class ClusterClient implements AutoCloseable {
         return new MirrorClient(api);
     }
 
+    public ResourceClient resources() {
+        return new ResourceClient(api);
+    }
+
     public NodeClient nodes() {
         return new NodeClient(api);
     }

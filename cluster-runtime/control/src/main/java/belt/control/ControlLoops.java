@@ -8,6 +8,7 @@ import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
 import belt.control.loop.Outbox;
+import belt.control.ops.StateMigration;
 import belt.control.ops.TaskCapacity;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
@@ -78,7 +79,8 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
-                driver(store, proposer, clock, RootRotationReconciler::new));
+                driver(store, proposer, clock, RootRotationReconciler::new),
+                driver(store, proposer, clock, StateMigration::new));
     }
 
     private static LoopDriver driver(

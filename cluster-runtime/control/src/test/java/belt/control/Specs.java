@@ -357,4 +357,13 @@ public final class Specs {
                                         spec.task().container().change().image(image).build()))
                 .withUpdate(update(1, order, FailureAction.CONTINUE));
     }
+
+    public static Node withStateResources(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.FILES,
+                NodeDescription.VOLUMES,
+                NodeDescription.STATE_RESOURCES);
+    }
 }

@@ -16,6 +16,7 @@ import belt.daemon.testkit.TestNode;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.Cluster;
 import belt.pki.storage.UnlockKey;
+import belt.store.StateLabels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -40,7 +41,8 @@ class AutolockTest {
                 .updateCluster(
                         now.meta().version(),
                         now.spec().withAutoLock(wanted),
-                        ClusterControl.Rotation.NONE);
+                        ClusterControl.Rotation.NONE,
+                        StateLabels.RULES);
     }
 
     /// Whether a text is readable in any file of a node's keys and log.

@@ -174,9 +174,11 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                // networks, images and claims belong to deployments
+                // networks, images and claims belong to deployments; resources are checked by kind
                 .filteredOn(route ->
-                        route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images|claims)).*"))
+                        route.pattern()
+                                .matches(
+                                        "/(swarm|nodes|belt/v1/(?!net|images|claims|resources)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())

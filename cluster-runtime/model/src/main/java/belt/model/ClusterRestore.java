@@ -14,7 +14,7 @@ import java.util.List;
 
 public record ClusterRestore(String incarnation, boolean trial, List<JobRun> restoredRuns) {
     public static final ResourceType<ClusterRestore> KIND =
-            new ResourceType<>("cluster-restore", ClusterRestore.class);
+            new ResourceType<>("cluster-restore", ClusterRestore.class, ResourceAccess.INTERNAL);
 
     /// The name of the only resource of this kind. A cluster that was never restored has none.
     public static final String NAME = "latest";

@@ -73,6 +73,9 @@ public record NodeDescription(
     /// The node reports, verifies, copies and backs up its volumes, and stores resources and volume identities as a manager.
     public static final String VOLUMES = "volumes";
 
+    /// As a manager, the node stores belt's own state as resources instead of cluster labels and secrets.
+    public static final String STATE_RESOURCES = "state-resources";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -237,6 +240,10 @@ public record NodeDescription(
 
     public boolean knowsVolumes() {
         return features.contains(VOLUMES);
+    }
+
+    public boolean knowsStateResources() {
+        return features.contains(STATE_RESOURCES);
     }
 
     public boolean knowsLookups() {

@@ -13,7 +13,7 @@ import java.util.Optional;
 public record NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =
-            new ResourceType<>("node-volumes", NodeVolumes.class);
+            new ResourceType<>("node-volumes", NodeVolumes.class, ResourceAccess.INTERNAL);
 
     public static final NodeVolumes NONE = new NodeVolumes(List.of(), List.of());
 

@@ -24,14 +24,6 @@ public record StoredFile(
         labels = Map.copyOf(labels);
     }
 
-    /// The prefix of the names of what the cluster mirrors of its operators' folder. No secret of a user can have it.
-    public static final String MIRROR = ".mirror/";
-
-    /// Whether it belongs to that mirror, which Docker's API neither shows nor gives to tasks.
-    public boolean isMirror() {
-        return name.startsWith(MIRROR);
-    }
-
     public StoredFile withMeta(Meta other) {
         return new StoredFile(kind, id, other, name, labels, template, sealed);
     }

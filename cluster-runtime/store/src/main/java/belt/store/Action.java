@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.core.Bytes;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.ContainerStatus;
@@ -189,4 +190,15 @@ public sealed interface Action {
     record PutResource(StoredResource resource, long expectedVersion) implements Action {}
 
     record RemoveResource(String kind, String name, long expectedVersion) implements Action {}
+
+    /// Replaces the secrets that hold belt's own state by resources with the same id, metadata and encrypted content. Conflicts unless it lists
+    /// all such secrets at their current versions.
+    record MigrateSecrets(List<MigratedSecret> secrets) implements Action {
+        public MigrateSecrets {
+            secrets = List.copyOf(secrets);
+        }
+    }
+
+    /// Omits the content, because a whole mirror does not fit in one log entry.
+    record MigratedSecret(String id, long version, String kind, String name, Bytes payload) {}
 }

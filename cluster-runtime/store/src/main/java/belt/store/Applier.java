@@ -92,7 +92,8 @@ final class Applier {
                                     file.kind() + " " + file.name(),
                                     tables.file(file.id()).map(StoredFile::meta),
                                     expected)
-                            .or(() -> files.nameTaken(file));
+                            .or(() -> files.nameTaken(file))
+                            .or(() -> files.alreadyMigrated(file));
             case Action.RemoveFile(var id) -> files.inUse(id);
             case Action.RequireFiles(var ids) -> files.missing(ids);
             case Action.PutNetwork(var network, var expected) ->
@@ -111,7 +112,14 @@ final class Applier {
             case Action.PutResource(var resource, var expected) ->
                     resourceVersions(resource.kind(), resource.name(), expected);
             case Action.RemoveResource(var kind, var name, var expected) ->
-                    resourceVersions(kind, name, expected);
+                    resourceVersions(kind, name, expected)
+                            .or(() ->
+                                    tables.resources()
+                                            .find(kind, name)
+                                            .map(StoredResource::secretId)
+                                            .filter(id -> !id.isEmpty())
+                                            .flatMap(files::inUse));
+            case Action.MigrateSecrets(var secrets) -> files.changedSince(secrets);
             case Action.SetNodeRole _,
                     Action.DescribeNode _,
                     Action.SetNodeDown _,
@@ -222,6 +230,7 @@ final class Applier {
                     tables.resources().put(resource, tables.version, at, changes);
             case Action.RemoveResource(var kind, var name, _) ->
                     tables.resources().remove(kind, name, changes);
+            case Action.MigrateSecrets(var secrets) -> secrets.forEach(files::migrate);
             case Action.RequireFiles _, Action.RequireNetworks _ -> {}
         }
     }

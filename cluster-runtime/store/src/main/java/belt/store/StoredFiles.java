@@ -2,9 +2,14 @@ package belt.store;
 
 import belt.model.Meta;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
+import belt.model.state.legacy.LegacyForms;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The rules of secrets and configs, applied identically on every manager.
 final class StoredFiles {
@@ -31,9 +36,47 @@ final class StoredFiles {
     /// Which of the files does not exist; empty if all do.
     Optional<String> missing(List<String> ids) {
         return ids.stream()
-                .filter(id -> tables.file(id).isEmpty())
+                .filter(id -> SystemState.findFile(tables, id).isEmpty())
                 .findFirst()
                 .map(id -> "there is no secret or config " + id);
+    }
+
+    /// Rejects a write of legacy state that was prepared before the migration and reached the log after it.
+    Optional<String> alreadyMigrated(StoredFile file) {
+        return SystemState.isMigrated(tables) && LegacyForms.findSecretForm(file).isPresent()
+                ? Optional.of(file.name() + " is a resource now")
+                : Optional.empty();
+    }
+
+    /// Rejects a migration that would lose a write of legacy state.
+    Optional<String> changedSince(List<Action.MigratedSecret> secrets) {
+        Map<String, Long> stored =
+                SystemState.legacySecrets(tables).stream()
+                        .collect(
+                                Collectors.toMap(
+                                        StoredResource::secretId, each -> each.meta().version()));
+        var seen = new HashMap<String, Long>();
+        secrets.forEach(each -> seen.put(each.id(), each.version()));
+        return stored.equals(seen)
+                ? Optional.empty()
+                : Optional.of("secrets changed during the migration");
+    }
+
+    /// Watchers are not notified: through {@link SystemState} the object looks the same before and after.
+    void migrate(Action.MigratedSecret secret) {
+        tables.file(secret.id())
+                .ifPresent(file -> {
+                    tables.removeFile(file.id());
+                    tables.resources()
+                            .load(
+                                    new StoredResource(
+                                            secret.kind(),
+                                            secret.name(),
+                                            file.meta(),
+                                            secret.payload(),
+                                            file.id(),
+                                            file.sealed()));
+                });
     }
 
     void put(StoredFile file, Instant at, List<Change> changes) {

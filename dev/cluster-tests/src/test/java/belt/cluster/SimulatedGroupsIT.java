@@ -3,11 +3,13 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
+import belt.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +51,7 @@ class SimulatedGroupsIT {
     }
 
     /// What `belt up` stores.
-    private void rules(int min, int max, String settings) {
+    private void rules(int min, int max, Map<String, Object> settings) {
         sh.ok(
                 """
                 api() { curl -sSf --unix-socket nodes/manager1/run/docker.sock "http://node/$1" "${@:2}"; }
@@ -62,8 +64,25 @@ class SimulatedGroupsIT {
                 api "swarm/update?version=$(<version)" --json @spec
                 """
                         .formatted(
-                                "{machines: [{name: \"w[1:%d]\", min: %d, max: %d, provider: digitalocean, size: s-1vcpu-1gb, labels: {tier: web}}], autoscale: {%s}}"
-                                        .formatted(max, min, max, settings)));
+                                Json.compact(
+                                        Map.of(
+                                                "machines",
+                                                List.of(
+                                                        Map.of(
+                                                                "name",
+                                                                "w[1:" + max + "]",
+                                                                "min",
+                                                                min,
+                                                                "max",
+                                                                max,
+                                                                "provider",
+                                                                "digitalocean",
+                                                                "size",
+                                                                "s-1vcpu-1gb",
+                                                                "labels",
+                                                                Map.of("tier", "web"))),
+                                                "autoscale",
+                                                settings))));
     }
 
     private void startController(String variables) {
@@ -101,7 +120,7 @@ class SimulatedGroupsIT {
 
     @Test
     void growsAndShrinksWithinTheProvidersLimits() throws Exception {
-        rules(10, MACHINES, "budget: none, idle: 10s");
+        rules(10, MACHINES, Map.of("budget", "none", "idle", "10s"));
         startController("");
         awaitMachines(10);
 
@@ -144,7 +163,7 @@ class SimulatedGroupsIT {
         System.out.println("seed " + seed);
         var random = new Random(seed);
         ocean.cloud.faults().hurry();
-        rules(2, 16, "budget: none, idle: 5s");
+        rules(2, 16, Map.of("budget", "none", "idle", "5s"));
         sh.ok(SERVICE.formatted(0));
         for (int wanted : List.of(16, 2)) {
             sh.ok("belt service scale -d web=" + wanted);
@@ -191,7 +210,7 @@ class SimulatedGroupsIT {
     @Test
     void tellsEachRefusalOnceAndKeepsItsGuards() throws Exception {
         ocean.cloud.faults().hurry();
-        rules(8, 9, "budget: 40/month, down: 5s, replacements: 1");
+        rules(8, 9, Map.of("budget", "40/month", "down", "5s", "replacements", 1));
         startController("DIGITALOCEAN_ACCESS_TOKEN=wrong");
         sh.await("belt why w", ".*failed: .*next attempt at.*");
         sh.ok("kill -9 $(<pid)");
@@ -231,7 +250,7 @@ class SimulatedGroupsIT {
     void givesUpOnMachinesThatDoNotJoin() throws Exception {
         ocean.cloud.faults().hurry();
         ocean.joining(false);
-        rules(3, 3, "budget: none");
+        rules(3, 3, Map.of("budget", "none"));
         startController("BELT_TIMEOUT=10s");
 
         sh.await(

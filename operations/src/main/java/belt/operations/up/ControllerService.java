@@ -1,14 +1,13 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
-import belt.client.ServiceField;
-import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.core.Sha256;
 import belt.core.shell.ShellScript;
+import belt.model.FileReference;
+import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
+import belt.model.state.AutoscalerCredentials;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.member.NodeChanges;
@@ -25,19 +24,15 @@ import belt.provider.Credentials;
 import belt.provider.Machine;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderType;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The controller of groups as a service: one process on a manager, with the providers' credentials as a secret.
 final class ControllerService {
-    private static final String SECRET_PREFIX = GroupLabels.SERVICE + "-";
 
     /// Its folder has the cluster's keys, so it is in memory that only the task sees. A new task gets it from the mirror.
     private static final String SCRIPT =
@@ -98,7 +93,7 @@ final class ControllerService {
     }
 
     private String secretName() {
-        return SECRET_PREFIX + Sha256.ofText(accounts.reveal()).substring(0, 12);
+        return AutoscalerCredentials.nameFor(accounts);
     }
 
     /// The file's managers that lack the program.
@@ -136,58 +131,30 @@ final class ControllerService {
         }
         ClusterClient manager = apis.manager().client();
         String secret =
-                secrets(manager)
-                        .filter(each -> each.name().equals(secretName()))
-                        .map(SharedFile::id)
-                        .findFirst()
-                        .orElseGet(() ->
-                                manager.files()
-                                        .create(
-                                                SharedFile.Kind.SECRET,
-                                                JsonObject.empty()
-                                                        .put(secretName(), "Name")
-                                                        .put(
-                                                                Base64.getEncoder()
-                                                                        .encodeToString(
-                                                                                accounts.reveal()
-                                                                                        .getBytes(
-                                                                                                StandardCharsets
-                                                                                                        .UTF_8)),
-                                                                "Data")));
+                manager.resources()
+                        .ensureSecret(
+                                AutoscalerCredentials.KIND,
+                                secretName(),
+                                new AutoscalerCredentials(),
+                                accounts);
         if (manager.services().find(GroupLabels.SERVICE).isEmpty()) {
             manager.services().create(spec(secret));
         } else {
-            manager.services().change(GroupLabels.SERVICE, _ -> spec(secret));
+            manager.services().changeTyped(GroupLabels.SERVICE, _ -> spec(secret));
         }
         removeSecrets(manager, secret);
     }
 
-    private JsonObject spec(String secret) {
-        JsonObject file =
-                JsonObject.empty()
-                        .put(secret, "SecretID")
-                        .put(secretName(), "SecretName")
-                        .put(
-                                JsonObject.empty()
-                                        .put("accounts", "Name")
-                                        .put("0", "UID")
-                                        .put("0", "GID")
-                                        .put(0400, "Mode"),
-                                "File");
-        return JsonObject.empty()
-                .put(GroupLabels.SERVICE, "Name")
-                .put(version(), "Labels", GroupLabels.PROGRAM)
-                .put(1, "Mode", "Replicated", "Replicas")
-                .put("belt/exec", ServiceField.RUNTIME.path())
-                .put(
-                        List.of("sh", "-c", SCRIPT, program.launcher()),
-                        ServiceField.task("ContainerSpec", "Command"))
-                .put(List.of(file), ServiceField.task("ContainerSpec", "Secrets"))
-                .put(
+    private ServiceSpec spec(String secret) {
+        var file = new FileReference(secret, secretName(), "accounts", "0", "0", 0400);
+        return ServiceSpec.ofProcess(
+                        GroupLabels.SERVICE, List.of("sh", "-c", SCRIPT, program.launcher()))
+                .withLabel(GroupLabels.PROGRAM, version())
+                .changeContainer(container -> container.secrets(List.of(file)))
+                .withConstraints(
                         List.of(
                                 "node.role==manager",
-                                "node.labels." + GroupLabels.PROGRAM + "==" + program.digest()),
-                        ServiceField.CONSTRAINTS.path());
+                                "node.labels." + GroupLabels.PROGRAM + "==" + program.digest()));
     }
 
     static void remove(ClusterClient manager) {
@@ -197,14 +164,10 @@ final class ControllerService {
         removeSecrets(manager, "");
     }
 
-    private static Stream<SharedFile> secrets(ClusterClient manager) {
-        return manager.files().list(SharedFile.Kind.SECRET).stream()
-                .filter(each -> each.name().matches(SECRET_PREFIX + "[0-9a-f]{12}"));
-    }
-
     private static void removeSecrets(ClusterClient manager, String kept) {
-        secrets(manager)
-                .filter(each -> !each.id().equals(kept))
-                .forEach(each -> manager.files().remove(SharedFile.Kind.SECRET, each.id()));
+        manager.resources().list(AutoscalerCredentials.KIND).stream()
+                .filter(each -> !each.secretId().equals(kept))
+                .forEach(each ->
+                        manager.resources().remove(AutoscalerCredentials.KIND, each.name()));
     }
 }

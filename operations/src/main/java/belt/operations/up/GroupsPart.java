@@ -2,8 +2,10 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.model.group.GroupLabels;
+import belt.model.state.GroupPolicy;
+import belt.model.state.GroupStatus;
 import belt.operations.access.AccessWiring;
-import belt.operations.applications.group.GroupStatus;
+import belt.operations.applications.group.StoredGroups;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.WorkspaceWiring;
@@ -11,7 +13,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The part of `belt up` for groups that heal and scale.
@@ -34,19 +36,13 @@ public final class GroupsPart {
     static List<UpStep> steps(ClusterFile file, CurrentState now, ClusterContext context)
             throws InterruptedException {
         GroupRules rules = file.rules();
-        var steps =
-                new ArrayList<>(
-                        stored(
-                                rules,
-                                now.nodes().isEmpty()
-                                        ? Map.of()
-                                        : new AccessWiring(context)
-                                                .apis()
-                                                .manager()
-                                                .client()
-                                                .cluster()
-                                                .inspect()
-                                                .labels()));
+        Optional<StoredGroups> cluster =
+                now.nodes().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                StoredGroups.of(
+                                        new AccessWiring(context).apis().manager().client()));
+        var steps = new ArrayList<>(stored(rules, cluster));
         if (rules.service()) {
             var service = new ControllerService(context, rules);
             List<String> lacking = service.lacking(file, now);
@@ -59,27 +55,20 @@ public final class GroupsPart {
         return steps;
     }
 
-    /// @param labels the cluster's
-    private static List<UpStep> stored(GroupRules rules, Map<String, String> labels) {
-        boolean same = rules.text().equals(labels.getOrDefault(GroupLabels.RULES, ""));
-        GroupStatus status = GroupStatus.in(labels);
-        return same && (rules.groups().isEmpty() || status.equals(status.forgiven()))
+    /// @param cluster empty if it does not exist yet
+    private static List<UpStep> stored(GroupRules rules, Optional<StoredGroups> cluster) {
+        boolean same =
+                rules.toPolicy().equals(cluster.map(StoredGroups::policy).orElse(GroupPolicy.NONE));
+        GroupStatus status =
+                cluster.filter(_ -> !rules.groups().isEmpty())
+                        .map(StoredGroups::status)
+                        .orElse(GroupStatus.NONE);
+        return same && status.equals(status.forgiven())
                 ? List.of()
                 : List.of(new UpStep.SetGroups(rules, same));
     }
 
     static void store(GroupRules rules, ClusterClient manager) {
-        manager.cluster()
-                .change(spec -> {
-                    if (rules.groups().isEmpty()) {
-                        return spec.withoutLabel(GroupLabels.RULES)
-                                .withoutLabel(GroupLabels.STATUS)
-                                .withoutLabel(GroupLabels.DECISION);
-                    }
-                    return spec.withLabel(GroupLabels.RULES, rules.text())
-                            .withLabel(
-                                    GroupLabels.STATUS,
-                                    GroupStatus.in(spec.labels()).forgiven().text());
-                });
+        StoredGroups.of(manager).apply(rules.toPolicy());
     }
 }

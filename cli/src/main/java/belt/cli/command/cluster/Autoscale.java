@@ -9,6 +9,7 @@ import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.applications.group.StoredGroups;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.up.autoscale.GroupController;
 import belt.operations.up.clusterfile.Group;
@@ -39,8 +40,7 @@ final class Autoscale implements Command {
             new AccessWiring(call.invocation()).ownNodeFolder().fill();
         }
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
-        GroupRules rules =
-                GroupRules.in(call.apis().manager().client().cluster().inspect().labels());
+        GroupRules rules = GroupRules.of(StoredGroups.of(call.apis().manager().client()).policy());
         var controller = new GroupController(context, Progress.NONE);
         return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {

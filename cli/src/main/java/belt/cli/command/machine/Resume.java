@@ -9,6 +9,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
+import belt.model.state.OperationRecord;
 import belt.operations.Progress;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
@@ -118,7 +119,7 @@ final class Resume implements Command {
     private static void sayInterrupted(Call call) throws InterruptedException {
         for (ClusterOperation each :
                 new OperationRecords(call.apis()).list(call.io().clock().instant())) {
-            if (each.state() == ClusterOperation.State.INTERRUPTED) {
+            if (each.state() == OperationRecord.State.INTERRUPTED) {
                 call.out()
                         .warn(
                                 "'"

@@ -42,6 +42,7 @@ public final class NodeDescriber {
                     NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
                     NodeDescription.VOLUMES,
+                    NodeDescription.STATE_RESOURCES,
                     NodeDescription.SITES);
 
     /// All features of this version.
@@ -57,6 +58,7 @@ public final class NodeDescriber {
                     NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
                     NodeDescription.VOLUMES,
+                    NodeDescription.STATE_RESOURCES,
                     NodeDescription.SITES,
                     NodeDescription.LOOKUPS);
 

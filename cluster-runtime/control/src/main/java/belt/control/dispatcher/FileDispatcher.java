@@ -11,6 +11,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.pki.storage.DataKey;
 import belt.store.Store;
+import belt.store.SystemState;
 import belt.store.View;
 import java.util.Optional;
 
@@ -57,7 +58,9 @@ final class FileDispatcher {
                                         .container()
                                         .files()
                                         .anyMatch(each -> each.id().equals(request.file())))
-                        .flatMap(_ -> view.file(request.file()))
+                        .flatMap(spec ->
+                                SystemState.findFile(view, request.file())
+                                        .filter(file -> SystemState.mayMount(spec, file)))
                         .map(file -> new Found(file, cluster));
     }
 

@@ -4,11 +4,16 @@ import belt.core.Backoff;
 import belt.core.Deadline;
 import belt.model.Service;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
+import belt.model.state.AcmeAccount;
+import belt.model.state.AcmeOrder;
+import belt.model.state.HostCertificate;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
+import belt.store.SystemState;
 import belt.store.Watch;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +21,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +64,7 @@ public final class Https implements AutoCloseable {
                         _ -> {},
                         Change.OfService.class,
                         Change.OfFile.class,
+                        Change.OfResource.class,
                         Change.OfNode.class)) {
             while (!isNeeded()) {
                 if (!awaitChange(watch, clock.instant().plus(MAX_PAUSE), false)) {
@@ -73,7 +80,7 @@ public final class Https implements AutoCloseable {
     private boolean isNeeded() {
         return store.read(view ->
                 view.services().stream().anyMatch(Https::matters)
-                        || view.files().stream().anyMatch(Https::matters));
+                        || SystemState.files(view).stream().anyMatch(Https::matters));
     }
 
     private void repeat(Duty duty, Watch watch) throws InterruptedException {
@@ -116,6 +123,7 @@ public final class Https implements AutoCloseable {
         return switch (change) {
             case Change.OfService(var before, var after) -> matters(before) || matters(after);
             case Change.OfFile(var before, var after) -> matters(before) || matters(after);
+            case Change.OfResource(var before, var after) -> matters(before) || matters(after);
             case Change.OfNode(var before, var after) -> nodes && ProxySpec.matters(before, after);
             default -> true;
         };
@@ -129,6 +137,12 @@ public final class Https implements AutoCloseable {
 
     private static boolean matters(@Nullable StoredFile file) {
         return file != null && file.labels().containsKey(ProxyLabels.PART);
+    }
+
+    private static boolean matters(@Nullable StoredResource resource) {
+        return resource != null
+                && Stream.of(AcmeAccount.KIND, AcmeOrder.KIND, HostCertificate.KIND)
+                        .anyMatch(type -> type.name().equals(resource.kind()));
     }
 
     /// Ends the work. What a thread still proposes is conditional on what it has read.

@@ -8,9 +8,12 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
 import belt.model.FileKind;
-import belt.model.StoredFile;
+import belt.model.TypedResource;
 import belt.model.route.Acme;
-import belt.model.route.ProxyLabels;
+import belt.model.state.AcmeAccount;
+import belt.model.state.AcmeFailure;
+import belt.model.state.AcmeOrder;
+import belt.model.state.HostCertificate;
 import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.store.Proposer;
@@ -25,8 +28,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
@@ -34,15 +37,11 @@ import org.slf4j.LoggerFactory;
 
 /// Gets and renews the certificates that CAs issue.
 ///
-/// An order is a secret with the new certificate's key. The CA's URL for it is stored before anything is proved or signed, and each step
+/// An order is stored with the new certificate's key. The CA's URL for it is stored before anything is proved or signed, and each step
 /// follows from what the CA says of that URL. So a new leader finishes the order that it finds, and no certificate is issued twice.
 /// Failures and the time of the next attempt are stored too.
 final class Orders implements Duty {
     private static final Logger LOG = LoggerFactory.getLogger(Orders.class);
-    static final String URL = ProxyLabels.PART + ".url";
-
-    /// Followed by the kind of the last failure: how many there have been of it.
-    private static final String FAILURES = ProxyLabels.PART + ".failures.";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
@@ -53,14 +52,14 @@ final class Orders implements Duty {
     private static final int MAX_PROBLEM = 400;
 
     private final Store store;
-    private final HttpsFiles files;
+    private final HttpsState state;
     private final InstantSource clock;
     private final BiFunction<String, String, Optional<String>> nameCheck;
 
     /// Kept while an order is under way. The key is the CA and the id of the account's secret.
     private final Map<Map.Entry<Acme, String>, AcmeClient> clients = new HashMap<>();
 
-    /// When to ask for an order that is under way, by the name of its secret.
+    /// When to ask for an order that is under way, by its name.
     private final Map<String, Instant> polls = new HashMap<>();
 
     /// @param nameCheck as {@link NameCheck#findProblem}
@@ -70,14 +69,14 @@ final class Orders implements Duty {
             InstantSource clock,
             BiFunction<String, String, Optional<String>> nameCheck) {
         this.store = store;
-        this.files = new HttpsFiles(store, proposer);
+        this.state = new HttpsState(store, proposer);
         this.clock = clock;
         this.nameCheck = nameCheck;
     }
 
     @Override
     public Optional<Instant> run() {
-        List<StoredFile> certificates = files.list(ProxyLabels.CERTIFICATE);
+        List<TypedResource<HostCertificate>> certificates = state.list(HostCertificate.KIND);
         var times = new ArrayList<Instant>();
         var wanted = new HashSet<String>();
         for (RouteTable.Entry entry : store.read(RouteTable::of).secured().values()) {
@@ -85,21 +84,21 @@ final class Orders implements Duty {
                 continue;
             }
             Instant renewal =
-                    HttpsFiles.best(certificates, entry)
-                            .filter(file -> HttpsFiles.isFrom(file, entry))
+                    HttpsState.best(certificates, entry)
+                            .filter(stored -> HttpsState.isFrom(stored, entry))
                             .map(Orders::renewal)
                             .orElse(Instant.EPOCH);
             if (renewal.isAfter(clock.instant())) {
                 times.add(renewal);
             } else {
-                StoredFile order = order(entry);
+                TypedResource<AcmeOrder> order = order(entry);
                 wanted.add(order.name());
                 attempt(entry, order).ifPresent(times::add);
             }
         }
-        files.list(ProxyLabels.ORDER).stream()
+        state.list(AcmeOrder.KIND).stream()
                 .filter(order -> !wanted.contains(order.name()))
-                .forEach(files::removeUnused);
+                .forEach(order -> state.removeUnused(AcmeOrder.KIND, order));
         polls.keySet().retainAll(wanted);
         if (polls.isEmpty()) {
             disconnect();
@@ -107,51 +106,50 @@ final class Orders implements Duty {
         return times.stream().min(Comparator.naturalOrder());
     }
 
-    private static Instant renewal(StoredFile certificate) {
-        return later(
-                HttpsFiles.time(certificate, HttpsFiles.RENEW),
-                certificate.meta().createdAt().plus(MIN_USE));
+    private static Instant renewal(TypedResource<HostCertificate> certificate) {
+        return later(certificate.value().renewAt(), certificate.meta().createdAt().plus(MIN_USE));
     }
 
     /// Other settings make another order, which does not wait for the failures of the former.
-    private StoredFile order(RouteTable.Entry entry) {
+    private TypedResource<AcmeOrder> order(RouteTable.Entry entry) {
         String host = entry.route().host();
-        var labels =
-                new HashMap<>(Map.of(ProxyLabels.HOST, host, HttpsFiles.SOURCE, entry.source()));
-        if (entry.acme().refuses(host)) {
-            labels.put(
-                    ProxyLabels.PROBLEM,
-                    "no public CA issues one for a reserved name: give the route a certificate or https: false, or name a CA below acme");
-        }
+        String problem =
+                entry.acme().refuses(host)
+                        ? "no public CA issues one for a reserved name: give the route a certificate or https: false, or name a CA below acme"
+                        : "";
         Acme acme = entry.acme();
         String name =
-                HttpsFiles.name(
+                HttpsState.name(
                         "order",
                         host,
                         String.join("\n", acme.directory(), acme.email(), acme.root()));
-        return files.put(FileKind.SECRET, name, ProxyLabels.ORDER, labels, AcmeKeys::create);
+        return state.ensure(
+                AcmeOrder.KIND,
+                name,
+                new AcmeOrder(host, acme.directory(), "", problem, null, List.of()),
+                AcmeKeys::create);
     }
 
     /// @return when there is more to do
-    private Optional<Instant> attempt(RouteTable.Entry entry, StoredFile order) {
-        Optional<StoredFile> account = files.findAccount();
+    private Optional<Instant> attempt(RouteTable.Entry entry, TypedResource<AcmeOrder> order) {
+        Optional<TypedResource<AcmeAccount>> account = state.findAccount();
         if (entry.acme().refuses(entry.route().host()) || account.isEmpty()) {
             return Optional.empty();
         }
         Instant due =
                 later(
-                        HttpsFiles.time(order, ProxyLabels.RETRY),
+                        Objects.requireNonNullElse(order.value().retryAt(), Instant.EPOCH),
                         polls.getOrDefault(order.name(), Instant.EPOCH));
         if (due.isAfter(clock.instant())) {
             return Optional.of(due);
         }
-        if (!store.read(view -> ProxySpec.answersFor(view, HttpsFiles.thumbprint(account.get())))) {
+        if (!store.read(view -> ProxySpec.answersFor(view, account.get().value().thumbprint()))) {
             return Optional.of(clock.instant().plus(POLL_INTERVAL));
         }
         polls.remove(order.name());
         try {
             return Optional.of(
-                    order.labels().containsKey(URL)
+                    !order.value().url().isEmpty()
                             ? advance(entry, order, account.get())
                             : place(entry, order, account.get()));
         } catch (OrderFailed e) {
@@ -160,27 +158,29 @@ final class Orders implements Duty {
         }
     }
 
-    private Instant place(RouteTable.Entry entry, StoredFile order, StoredFile account)
+    private Instant place(
+            RouteTable.Entry entry,
+            TypedResource<AcmeOrder> order,
+            TypedResource<AcmeAccount> account)
             throws OrderFailed {
         String host = entry.route().host();
-        Optional<String> problem = nameCheck.apply(host, HttpsFiles.thumbprint(account));
+        Optional<String> problem = nameCheck.apply(host, account.value().thumbprint());
         if (problem.isPresent()) {
-            throw new OrderFailed(OrderFailed.Kind.NAME, problem.get(), Instant.EPOCH);
+            throw new OrderFailed(AcmeFailure.NAME, problem.get(), Instant.EPOCH);
         }
-        var labels = new HashMap<>(order.labels());
-        labels.put(URL, client(entry, account).place(host));
-        labels.remove(ProxyLabels.RETRY);
-        labels.remove(ProxyLabels.PROBLEM);
-        files.relabel(order, labels);
-        LOG.info("ordered a certificate for {} at {}", host, entry.source());
+        state.update(order, order.value().placed(client(entry, account).place(host)));
+        LOG.info("ordered a certificate for {} at {}", host, entry.acme().directory());
         return poll(order, clock.instant());
     }
 
-    private Instant advance(RouteTable.Entry entry, StoredFile order, StoredFile account)
+    private Instant advance(
+            RouteTable.Entry entry,
+            TypedResource<AcmeOrder> order,
+            TypedResource<AcmeAccount> account)
             throws OrderFailed {
         AcmeClient.Progress progress =
                 client(entry, account)
-                        .advance(order.labels().getOrDefault(URL, ""), files.key(order));
+                        .advance(order.value().url(), state.key(AcmeOrder.KIND, order));
         Instant now = clock.instant();
         return switch (progress) {
             case AcmeClient.Progress.Waiting(Instant notBefore) -> {
@@ -193,8 +193,8 @@ final class Orders implements Duty {
             }
             case AcmeClient.Progress.Issued(String chain) -> {
                 ServerCertificate certificate = issued(chain, order);
-                files.putCertificate(entry, certificate);
-                files.removeUnused(order);
+                state.putCertificate(entry, certificate);
+                state.removeUnused(AcmeOrder.KIND, order);
                 LOG.info(
                         "got a certificate for {}, valid until {}",
                         entry.route().host(),
@@ -204,28 +204,33 @@ final class Orders implements Duty {
         };
     }
 
-    private ServerCertificate issued(String chain, StoredFile order) throws OrderFailed {
+    private ServerCertificate issued(String chain, TypedResource<AcmeOrder> order)
+            throws OrderFailed {
         try {
             return ServerCertificate.parse(
-                    Secret.of(chain + Pem.of(files.key(order).getPrivate()).reveal()));
+                    Secret.of(
+                            chain
+                                    + Pem.of(state.key(AcmeOrder.KIND, order).getPrivate())
+                                            .reveal()));
         } catch (BeltException.InvalidInput e) {
             throw new OrderFailed(
-                    OrderFailed.Kind.REFUSED,
+                    AcmeFailure.REFUSED,
                     "the CA's certificate is unusable: " + e.getMessage(),
                     Instant.EPOCH);
         }
     }
 
-    private Instant poll(StoredFile order, Instant at) {
+    private Instant poll(TypedResource<AcmeOrder> order, Instant at) {
         polls.put(order.name(), at);
         return at;
     }
 
-    private AcmeClient client(RouteTable.Entry entry, StoredFile account) throws OrderFailed {
+    private AcmeClient client(RouteTable.Entry entry, TypedResource<AcmeAccount> account)
+            throws OrderFailed {
         Acme acme = entry.acme();
         try {
             return clients.computeIfAbsent(
-                    Map.entry(acme, account.id()),
+                    Map.entry(acme, account.secretId()),
                     _ ->
                             new AcmeClient(
                                     acme,
@@ -237,36 +242,33 @@ final class Orders implements Duty {
                                                                     view,
                                                                     FileKind.CONFIG,
                                                                     acme.root()))),
-                                    files.key(account)));
+                                    state.key(AcmeAccount.KIND, account)));
         } catch (BeltException.InvalidInput e) {
             throw new OrderFailed(
-                    OrderFailed.Kind.UNAVAILABLE,
+                    AcmeFailure.UNAVAILABLE,
                     "the CA cannot be asked: " + e.getMessage(),
                     Instant.EPOCH);
         }
     }
 
-    private Instant postpone(RouteTable.Entry entry, StoredFile order, OrderFailed failure) {
+    private Instant postpone(
+            RouteTable.Entry entry, TypedResource<AcmeOrder> order, OrderFailed failure) {
         if (Thread.currentThread().isInterrupted()) {
             throw new BeltException.OperationFailed(
                     CoreProblem.INTERRUPTED, "the leader is stopping");
         }
-        var labels = new HashMap<>(order.labels());
-        String counter = FAILURES + failure.kind().name().toLowerCase(Locale.ROOT);
-        String count = labels.getOrDefault(counter, "");
-        int failures = count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+        int failures = order.value().count(failure.kind());
         Instant retry =
                 later(failure.notBefore(), clock.instant().plus(failure.kind().pause(failures)))
                         .truncatedTo(ChronoUnit.SECONDS);
         String problem = String.valueOf(failure.getMessage()).replaceAll("[\\s\\p{Cntrl}]+", " ");
-        labels.put(counter, Integer.toString(failures + 1));
-        labels.put(ProxyLabels.RETRY, retry.toString());
-        labels.put(
-                ProxyLabels.PROBLEM, problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)));
-        if (failure.kind() == OrderFailed.Kind.REFUSED) {
-            labels.remove(URL);
-        }
-        files.relabel(order, labels);
+        state.update(
+                order,
+                order.value()
+                        .failed(
+                                failure.kind(),
+                                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)),
+                                retry));
         LOG.warn("no certificate for {} before {}: {}", entry.route().host(), retry, problem);
         return retry;
     }

@@ -4,13 +4,11 @@ import belt.control.allocator.PortAllocator;
 import belt.control.ops.RouteChecks;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
-import belt.core.Secret;
-import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.Service;
 import belt.model.ServiceSpec;
-import belt.model.StoredFile;
-import belt.model.route.ProxyLabels;
+import belt.model.TypedResource;
+import belt.model.state.HostCertificate;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,14 +31,14 @@ final class ProxyKeeper implements Duty {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
     private final Store store;
-    private final HttpsFiles files;
+    private final HttpsState state;
     private final ServiceOps services;
     private final InstantSource clock;
     private Instant changed = Instant.EPOCH;
 
     ProxyKeeper(Store store, Proposer proposer, InstantSource clock) {
         this.store = store;
-        this.files = new HttpsFiles(store, proposer);
+        this.state = new HttpsState(store, proposer);
         this.services = new ServiceOps(store, proposer, PortAllocator::choose, clock);
         this.clock = clock;
     }
@@ -53,17 +50,17 @@ final class ProxyKeeper implements Duty {
         }
         RouteTable table = store.read(RouteTable::of);
         SortedMap<String, RouteTable.Entry> secured = table.secured();
-        if (files.findAccount().isEmpty()
+        if (state.findAccount().isEmpty()
                 && secured.values().stream()
                         .anyMatch(each ->
                                 !each.isOwn() && !each.acme().refuses(each.route().host()))) {
-            files.createAccount();
+            state.createAccount();
         }
         copyOwnCertificates(secured.values());
-        List<StoredFile> all = files.list(ProxyLabels.CERTIFICATE);
-        var shown = new TreeMap<String, StoredFile>();
+        List<TypedResource<HostCertificate>> all = state.list(HostCertificate.KIND);
+        var shown = new TreeMap<String, TypedResource<HostCertificate>>();
         secured.forEach((host, entry) ->
-                HttpsFiles.best(all, entry).ifPresent(file -> shown.put(host, file)));
+                HttpsState.best(all, entry).ifPresent(stored -> shown.put(host, stored)));
         Optional<Service> proxy = store.read(ProxySpec::find);
         if (!table.entries().isEmpty()) {
             apply(spec(table, shown), proxy);
@@ -71,21 +68,23 @@ final class ProxyKeeper implements Duty {
             LOG.info("removing the proxy: no service has a route");
             services.remove(proxy.get().id());
         }
-        files.list(ProxyLabels.CONFIGURATION).forEach(files::removeUnused);
-        all.stream().filter(file -> !isKept(file, secured.keySet())).forEach(files::removeUnused);
+        state.removeUnusedConfigs();
+        all.stream()
+                .filter(stored -> !isKept(stored.value(), secured.keySet()))
+                .forEach(stored -> state.removeUnused(HostCertificate.KIND, stored));
         return Optional.empty();
     }
 
     /// The proxy gets a copy that has been checked, and the operator's secret can go with its stack.
     private void copyOwnCertificates(Collection<RouteTable.Entry> secured) {
-        List<StoredFile> all = files.list(ProxyLabels.CERTIFICATE);
+        List<TypedResource<HostCertificate>> all = state.list(HostCertificate.KIND);
         for (RouteTable.Entry entry : secured) {
             if (entry.isOwn()
-                    && HttpsFiles.best(all, entry)
-                            .filter(file -> HttpsFiles.isFrom(file, entry))
+                    && HttpsState.best(all, entry)
+                            .filter(stored -> HttpsState.isFrom(stored, entry))
                             .isEmpty()) {
                 try {
-                    files.putCertificate(
+                    state.putCertificate(
                             entry,
                             store.read(view -> RouteChecks.ownCertificate(view, entry.route())));
                 } catch (BeltException.InvalidInput e) {
@@ -99,15 +98,16 @@ final class ProxyKeeper implements Duty {
     }
 
     /// A CA limits how often it issues the same certificate, so one outlives its route.
-    private boolean isKept(StoredFile certificate, Set<String> hosts) {
-        return !hosts.contains(certificate.labels().getOrDefault(ProxyLabels.HOST, ""))
-                && certificate.labels().getOrDefault(HttpsFiles.SOURCE, "").startsWith("https:")
-                && HttpsFiles.time(certificate, ProxyLabels.EXPIRES).isAfter(clock.instant());
+    private boolean isKept(HostCertificate certificate, Set<String> hosts) {
+        return !hosts.contains(certificate.host())
+                && certificate.source() instanceof HostCertificate.Issued
+                && certificate.expiresAt().isAfter(clock.instant());
     }
 
-    private ServiceSpec spec(RouteTable table, SortedMap<String, StoredFile> certificates) {
+    private ServiceSpec spec(
+            RouteTable table, SortedMap<String, TypedResource<HostCertificate>> certificates) {
         var names = new TreeMap<String, String>();
-        certificates.forEach((host, file) -> names.put(host, file.name()));
+        certificates.forEach((host, stored) -> names.put(host, stored.name()));
         boolean ipv6 =
                 store.read(view ->
                         view.ingress().filter(network -> network.spec().ipv6()).isPresent());
@@ -115,11 +115,13 @@ final class ProxyKeeper implements Duty {
                 new ProxyConfig(
                         table,
                         names,
-                        files.findAccount().map(HttpsFiles::thumbprint).orElse(""),
+                        state.findAccount().map(account -> account.value().thumbprint()).orElse(""),
                         ipv6);
         return ProxySpec.of(
                 config,
-                certificates.values().stream().map(file -> reference(file, file.name())).toList(),
+                certificates.values().stream()
+                        .map(stored -> reference(stored.secretId(), stored.name(), stored.name()))
+                        .toList(),
                 List.of(
                         configuration(ProxyConfig.FILE, config.text()),
                         configuration(ProxyConfig.LIST, config.list())),
@@ -127,19 +129,12 @@ final class ProxyKeeper implements Duty {
     }
 
     private FileReference configuration(String target, String text) {
-        String name = HttpsFiles.name("proxy", target.substring(1), text);
-        return reference(
-                files.put(
-                        FileKind.CONFIG,
-                        name,
-                        ProxyLabels.CONFIGURATION,
-                        Map.of(),
-                        () -> Secret.of(text)),
-                target);
+        String name = HttpsState.name("proxy", target.substring(1), text);
+        return reference(state.ensureConfig(name, text), name, target);
     }
 
-    private static FileReference reference(StoredFile file, String target) {
-        return new FileReference(file.id(), file.name(), target, "0", "0", 0400);
+    private static FileReference reference(String id, String name, String target) {
+        return new FileReference(id, name, target, "0", "0", 0400);
     }
 
     private void apply(ServiceSpec wanted, Optional<Service> proxy) {

@@ -6,6 +6,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.route.Acme;
 import belt.model.route.Route;
+import belt.model.state.HostCertificate;
 import belt.store.SpecNetworks;
 import belt.store.View;
 import java.util.Comparator;
@@ -34,10 +35,10 @@ record RouteTable(List<Entry> entries) {
         }
 
         /// Where its certificate comes from: a CA's directory, or secrets.
-        String source() {
+        HostCertificate.Source source() {
             return isOwn()
-                    ? ("secret " + route.certificate() + " " + route.key()).strip()
-                    : acme.directory();
+                    ? new HostCertificate.Supplied(route.certificate(), route.key())
+                    : new HostCertificate.Issued(acme.directory());
         }
     }
 

@@ -7,12 +7,17 @@ import belt.model.Cluster;
 import belt.model.FileSpec;
 import belt.model.Meta;
 import belt.model.Node;
+import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
+import belt.model.state.legacy.LegacyForms;
+import belt.model.state.legacy.SecretForm;
 import belt.pki.storage.DataKey;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
+import belt.store.SystemState;
 import belt.store.TxResult;
 import belt.store.View;
 import java.security.SecureRandom;
@@ -25,6 +30,7 @@ import java.util.Optional;
 public final class FileOps {
     private final Store store;
     private final Commit commit;
+    private final ResourceOps resources;
     private final ByteSize capacity;
     private final SecureRandom random = new SecureRandom();
 
@@ -37,6 +43,7 @@ public final class FileOps {
     FileOps(Store store, Proposer proposer, ByteSize capacity) {
         this.capacity = capacity;
         this.store = store;
+        this.resources = new ResourceOps(store, proposer);
         this.commit = new Commit(proposer, store);
     }
 
@@ -46,6 +53,11 @@ public final class FileOps {
     /// @throws belt.core.BeltException.Conflict if the name is taken
     /// @throws belt.core.BeltException.InvalidInput if a manager's beltd is too old to store it, or it does not fit
     public String create(FileSpec spec) {
+        Optional<SecretForm<?>> form =
+                LegacyForms.findSecretForm(spec.kind(), spec.name(), spec.labels());
+        if (form.isPresent()) {
+            return createResource(form.get(), spec);
+        }
         String id = RandomId.next();
         while (true) {
             Cluster cluster = store.read(view -> clusterFor(view, spec));
@@ -61,8 +73,7 @@ public final class FileOps {
                             spec.template(),
                             key.seal(spec.content(), id, random));
             var actions = new ArrayList<Action>();
-            // a manager of an older build may have dropped the key while there were no files
-            if (keyless || store.read(view -> view.files().isEmpty())) {
+            if (keyless || store.read(FileOps::mayLackDataKey)) {
                 actions.add(
                         new Action.PutCluster(
                                 cluster.withDataKey(key.text()), cluster.meta().version()));
@@ -74,6 +85,33 @@ public final class FileOps {
             // the name was taken in the meantime, which the next check reports, or the cluster got
             // its key
         }
+    }
+
+    /// An older manager may have dropped the data key while there were no files.
+    static boolean mayLackDataKey(View view) {
+        return view.files().isEmpty() && !SystemState.isMigrated(view);
+    }
+
+    /// Older clients store the autoscaler's credentials as a secret.
+    private String createResource(SecretForm<?> form, FileSpec spec) {
+        store.read(view -> clusterFor(view, spec));
+        StoredResource resource = form.toResource(spec.name(), spec.labels());
+        if (resources
+                .tryApply(
+                        List.of(
+                                new ResourceChange(
+                                        form.type(),
+                                        resource.name(),
+                                        0,
+                                        resource.payload(),
+                                        spec.content())))
+                .isEmpty()) {
+            throw SwarmTexts.fileNameTaken(spec.kind(), spec.name());
+        }
+        return resources
+                .find(form.type(), resource.name())
+                .orElseThrow(SwarmTexts::outOfSequence)
+                .secretId();
     }
 
     private Cluster clusterFor(View view, FileSpec spec) {
@@ -111,7 +149,17 @@ public final class FileOps {
     /// @throws belt.core.BeltException.InvalidInput if one does; the message names it
     public void remove(String id) {
         StoredFile file =
-                store.read(view -> view.file(id)).orElseThrow(() -> SwarmTexts.fileNotFound(id));
+                store.read(view -> SystemState.findFile(view, id))
+                        .orElseThrow(() -> SwarmTexts.fileNotFound(id));
+        Optional<SecretForm<?>> form = LegacyForms.findSecretForm(file);
+        if (form.isPresent()) {
+            resources.apply(
+                    ResourceChange.remove(
+                            form.get().type(),
+                            form.get().toResource(file).name(),
+                            file.meta().version()));
+            return;
+        }
         List<String> routed = store.read(view -> RouteChecks.usersOf(view, file));
         if (!routed.isEmpty()) {
             throw SwarmTexts.fileInUse(file, routed);

@@ -3,43 +3,26 @@ package belt.control.ops;
 import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.core.Bytes;
-import belt.core.RandomId;
-import belt.model.Cluster;
-import belt.model.FileKind;
-import belt.model.Meta;
 import belt.model.MirrorLease;
-import belt.model.StoredFile;
-import belt.pki.storage.DataKey;
-import belt.store.Action;
+import belt.model.ResourceChange;
+import belt.model.TypedResource;
+import belt.model.state.MirrorPart;
 import belt.store.Proposer;
 import belt.store.Store;
-import belt.store.TxResult;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/// The mirror of the operators' folder and its lease; only on the leader. Both are stored as secrets, which managers of every
-/// release can replicate. What the parts hold is the business of `belt`.
+/// The mirror of the operators' folder and its lease; only on the leader. What the parts hold is the business of `belt`.
 public final class MirrorOps {
-    /// No part can have this name.
-    private static final String LEASE = StoredFile.MIRROR + ".lease";
-
-    private static final String HOLDER = "holder";
-    private static final String WHO = "who";
-    private static final String COMMAND = "command";
-    private static final String MILLIS = "millis";
-
-    private final Store store;
-    private final Commit commit;
+    private final ResourceOps resources;
     private final InstantSource clock;
-    private final SecureRandom random = new SecureRandom();
 
     public MirrorOps(Store store, Proposer proposer, InstantSource clock) {
-        this.store = store;
-        this.commit = new Commit(proposer);
+        this.resources = new ResourceOps(store, proposer);
         this.clock = clock;
     }
 
@@ -49,7 +32,8 @@ public final class MirrorOps {
     /// @return the lease that holds now: the wanted one, or the other's
     public MirrorLease lease(MirrorLease wanted, String former) {
         while (true) {
-            Optional<StoredFile> stored = find(LEASE);
+            Optional<TypedResource<MirrorLease>> stored =
+                    resources.find(MirrorLease.KIND, MirrorLease.NAME);
             Optional<MirrorLease> other =
                     stored.map(this::read)
                             .filter(each -> each.left().isPositive())
@@ -59,7 +43,7 @@ public final class MirrorOps {
             if (other.isPresent()) {
                 return other.get();
             }
-            if (store(wanted, stored, Map.of()) instanceof TxResult.Committed) {
+            if (store(wanted, stored, Map.of()).isPresent()) {
                 return wanted;
             }
         }
@@ -73,7 +57,8 @@ public final class MirrorOps {
     /// @throws BeltException.Conflict if somebody else has taken the lease since
     public long write(String holder, Duration time, Map<String, Bytes> parts) {
         while (true) {
-            Optional<StoredFile> stored = find(LEASE);
+            Optional<TypedResource<MirrorLease>> stored =
+                    resources.find(MirrorLease.KIND, MirrorLease.NAME);
             Optional<MirrorLease> last = stored.map(this::read);
             if (last.filter(each -> each.holder().equals(holder)).isEmpty()) {
                 throw new BeltException.Conflict(
@@ -86,79 +71,43 @@ public final class MirrorOps {
                                 .orElse("the cluster knows no such lease"));
             }
             var renewed = new MirrorLease(holder, last.get().who(), last.get().command(), time);
-            if (store(renewed, stored, parts) instanceof TxResult.Committed(long version)) {
-                return version;
+            OptionalLong version = store(renewed, stored, parts);
+            if (version.isPresent()) {
+                return version.getAsLong();
             }
         }
-    }
-
-    private Optional<StoredFile> find(String name) {
-        return store.read(view -> view.fileByName(FileKind.SECRET, name));
     }
 
     /// A leader whose clock is behind the last one's does not make a lease longer than it was asked for.
-    private MirrorLease read(StoredFile file) {
-        Map<String, String> labels = file.labels();
-        Duration time = Duration.ofMillis(Long.parseLong(labels.getOrDefault(MILLIS, "0")));
-        Duration age = Duration.between(file.meta().updatedAt(), clock.instant()).abs();
+    private MirrorLease read(TypedResource<MirrorLease> stored) {
+        MirrorLease lease = stored.value();
+        Duration age = Duration.between(stored.meta().updatedAt(), clock.instant()).abs();
         return new MirrorLease(
-                labels.getOrDefault(HOLDER, ""),
-                labels.getOrDefault(WHO, ""),
-                labels.getOrDefault(COMMAND, ""),
-                time.minus(age));
+                lease.holder(), lease.who(), lease.command(), lease.left().minus(age));
     }
 
-    /// The version of the lease's file fences the parts.
-    private TxResult store(MirrorLease lease, Optional<StoredFile> seen, Map<String, Bytes> parts) {
-        Cluster cluster =
-                store.read(view -> Optional.ofNullable(view.cluster()))
-                        .orElseThrow(SwarmTexts::noCluster);
-        boolean keyless = cluster.dataKey().reveal().isEmpty();
-        DataKey key = keyless ? DataKey.create(random) : DataKey.of(cluster.dataKey());
-        var actions = new ArrayList<Action>();
-        if (keyless || store.read(view -> view.files().isEmpty())) { // as for the first secret
-            actions.add(
-                    new Action.PutCluster(
-                            cluster.withDataKey(key.text()), cluster.meta().version()));
-        }
-        Map<String, String> labels =
-                Map.of(
-                        HOLDER,
-                        lease.holder(),
-                        WHO,
-                        lease.who(),
-                        COMMAND,
-                        lease.command(),
-                        MILLIS,
-                        Long.toString(lease.left().toMillis()));
-        actions.add(put(LEASE, seen, labels, Bytes.empty(), key));
-        parts.forEach((part, content) -> {
-            String name = StoredFile.MIRROR + part;
-            if (content.length() > 0) {
-                actions.add(put(name, find(name), Map.of(), content, key));
-            } else {
-                find(name).ifPresent(file -> actions.add(new Action.RemoveFile(file.id())));
-            }
+    /// The version of the lease fences the parts.
+    private OptionalLong store(
+            MirrorLease lease,
+            Optional<TypedResource<MirrorLease>> seen,
+            Map<String, Bytes> parts) {
+        var changes = new ArrayList<ResourceChange>();
+        // The lease's legacy form is a secret, which needs an id and content.
+        changes.add(
+                ResourceChange.put(MirrorLease.KIND, MirrorLease.NAME, version(seen), lease)
+                        .withSecret(Bytes.empty()));
+        parts.forEach((name, content) -> {
+            long version = version(resources.find(MirrorPart.KIND, name));
+            changes.add(
+                    content.length() > 0
+                            ? ResourceChange.put(MirrorPart.KIND, name, version, new MirrorPart())
+                                    .withSecret(content)
+                            : ResourceChange.remove(MirrorPart.KIND, name, version));
         });
-        return commit.of(actions.toArray(Action[]::new));
+        return resources.tryApply(changes);
     }
 
-    private Action put(
-            String name,
-            Optional<StoredFile> seen,
-            Map<String, String> labels,
-            Bytes content,
-            DataKey key) {
-        String id = seen.map(StoredFile::id).orElseGet(RandomId::next);
-        return new Action.PutFile(
-                new StoredFile(
-                        FileKind.SECRET,
-                        id,
-                        Meta.NEW,
-                        name,
-                        labels,
-                        "",
-                        key.seal(content, id, random)),
-                seen.map(file -> file.meta().version()).orElse(0L));
+    private static long version(Optional<? extends TypedResource<?>> resource) {
+        return resource.map(each -> each.meta().version()).orElse(0L);
     }
 }

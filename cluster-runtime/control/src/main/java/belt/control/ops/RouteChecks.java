@@ -22,6 +22,7 @@ import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.pki.storage.DataKey;
 import belt.store.NetworkUse;
+import belt.store.SystemState;
 import belt.store.View;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -155,7 +156,7 @@ public final class RouteChecks {
     /// @throws BeltException.InvalidInput if there is none of that name
     public static String text(View view, FileKind kind, String name) {
         StoredFile file =
-                view.fileByName(kind, name)
+                SystemState.findUserFile(view, kind, name)
                         .orElseThrow(() ->
                                 new BeltException.InvalidInput(
                                         ControlProblem.FILE_MISSING,

@@ -14,6 +14,7 @@ import belt.store.Action;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
+import belt.store.SystemState;
 import belt.store.View;
 import belt.store.Watch;
 import java.time.Duration;
@@ -154,6 +155,9 @@ public final class Roles implements AutoCloseable {
                 .map(service -> ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
                 .allMatch(node.features()::containsAll)) {
             return tooOld(node, "container settings");
+        }
+        if (!node.knowsStateResources() && SystemState.isMigrated(view)) {
+            return tooOld(node, "state format");
         }
         if (cluster == null) {
             return Optional.empty();

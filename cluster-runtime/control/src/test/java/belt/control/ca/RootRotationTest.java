@@ -20,6 +20,7 @@ import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
+import belt.store.StateLabels;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,8 @@ class RootRotationTest {
         ops.update(
                 stored().meta().version(),
                 wanted,
-                new ClusterOps.Rotation(false, false, false, SigningCa.NONE));
+                new ClusterOps.Rotation(false, false, false, SigningCa.NONE),
+                StateLabels.RULES);
         cluster.settle();
         return Objects.requireNonNull(stored().rotation());
     }

@@ -72,6 +72,30 @@ class FileDispatcherTest {
         assertRefused(desk.answer(node.id(), new FileRequest(task.id(), wanted)));
     }
 
+    /// An older manager may have stored the service without checking it.
+    @Test
+    void givesBeltsCredentialsOnlyToItsOwnService() {
+        String name = "belt-autoscale-0123456789ab";
+        String id =
+                new FileOps(cluster.store, cluster.log)
+                        .create(new FileSpec(FileKind.SECRET, name, Map.of(), "", CONTENT));
+        var secret = new FileReference(id, name, "a", "0", "0", 0400);
+        ServiceId own =
+                cluster.create(Specs.withSecrets(Specs.replicated("belt-autoscale", 1), secret));
+        ServiceId users = cluster.create(Specs.withSecrets(Specs.replicated("mine", 1), secret));
+        cluster.settle();
+
+        assertThat(
+                        desk.answer(
+                                        node.id(),
+                                        new FileRequest(cluster.running(own).getFirst().id(), id))
+                                .content())
+                .isEqualTo(CONTENT);
+        assertRefused(
+                desk.answer(
+                        node.id(), new FileRequest(cluster.running(users).getFirst().id(), id)));
+    }
+
     private static void assertRefused(FileReply reply) {
         assertThat(reply.content()).isEqualTo(Bytes.empty());
         assertThat(reply.error()).contains("has no secret or config");

@@ -8,7 +8,8 @@ import belt.control.FakeClock;
 import belt.core.Deadline;
 import belt.model.FileKind;
 import belt.model.ServiceId;
-import belt.model.route.ProxyLabels;
+import belt.model.state.AcmeOrder;
+import belt.model.state.HostCertificate;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
@@ -127,18 +128,14 @@ class OrdersTest {
                                         Duration.ofMillis(20),
                                         () -> {
                                             step();
-                                            return world.own.list(ProxyLabels.ORDER).isEmpty();
+                                            return world.own.list(AcmeOrder.KIND).isEmpty();
                                         }))
-                .as("%s", world.own.list(ProxyLabels.ORDER))
+                .as("%s", world.own.list(AcmeOrder.KIND))
                 .isTrue();
     }
 
     private String problem() {
-        return world.own
-                .list(ProxyLabels.ORDER)
-                .getFirst()
-                .labels()
-                .getOrDefault(ProxyLabels.PROBLEM, "");
+        return world.own.list(AcmeOrder.KIND).getFirst().value().problem();
     }
 
     private String shown() {
@@ -176,7 +173,7 @@ class OrdersTest {
         clock.advanceTo(renewal);
         finishOrder();
         assertThat(shown()).isNotEqualTo(first);
-        assertThat(world.own.list(ProxyLabels.CERTIFICATE)).hasSize(1);
+        assertThat(world.own.list(HostCertificate.KIND)).hasSize(1);
         assertThat(logged("Issued certificate")).isEqualTo(2);
     }
 

@@ -18,6 +18,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.route.ProxyLabels;
+import belt.model.state.HostCertificate;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -201,7 +202,7 @@ class ProxyKeeperTest {
         world.services.remove(web);
         world.files.remove(chain);
         world.keepProxy();
-        assertThat(world.own.list(ProxyLabels.CERTIFICATE)).isEmpty();
+        assertThat(world.own.list(HostCertificate.KIND)).isEmpty();
     }
 
     private ServiceSpec withScript(ServiceSpec spec, String script) {

@@ -41,7 +41,7 @@ final class RoutedCluster {
             new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, cluster.clock);
     final FileOps files = new FileOps(cluster.store, cluster.log);
     final NetworkOps networks = new NetworkOps(cluster.store, cluster.log);
-    final HttpsFiles own = new HttpsFiles(cluster.store, cluster.log);
+    final HttpsState own = new HttpsState(cluster.store, cluster.log);
 
     RoutedCluster() {
         cluster.propose(

@@ -16,6 +16,7 @@ import belt.pki.ClusterCa;
 import belt.pki.storage.UnlockKey;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
+import belt.store.StateLabels;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ class ClusterOpsTest {
         ops.update(
                 stored().meta().version(),
                 spec,
-                new ClusterOps.Rotation(false, false, rotate, SigningCa.NONE));
+                new ClusterOps.Rotation(false, false, rotate, SigningCa.NONE),
+                StateLabels.RULES);
         return Objects.requireNonNull(stored().lock());
     }
 

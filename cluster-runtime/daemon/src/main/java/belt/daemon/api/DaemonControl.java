@@ -9,6 +9,7 @@ import belt.control.ops.MoveOps;
 import belt.control.ops.NetworkOps;
 import belt.control.ops.NodeOps;
 import belt.control.ops.OperatorOps;
+import belt.control.ops.ResourceOps;
 import belt.control.ops.ServiceOps;
 import belt.control.ops.TicketOps;
 import belt.control.roles.RaftMembership;
@@ -35,13 +36,16 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
+import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -61,6 +65,7 @@ public final class DaemonControl implements ClusterControl {
     private final ClaimOps claims;
     private final OperatorOps operators;
     private final FileOps files;
+    private final ResourceOps resources;
     private final MirrorOps mirror;
     private final NetworkOps networks;
 
@@ -75,6 +80,7 @@ public final class DaemonControl implements ClusterControl {
         this.claims = new ClaimOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
+        this.resources = new ResourceOps(role.store(), role.raft());
         this.mirror = new MirrorOps(role.store(), role.raft(), role.clock());
         this.networks = new NetworkOps(role.store(), role.raft());
     }
@@ -244,15 +250,24 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public void updateCluster(long version, ClusterSpec spec, Rotation rotation) {
+    public void updateCluster(
+            long version, ClusterSpec spec, Rotation rotation, StateLabels visible) {
         cluster.update(
                 version,
                 spec,
                 new ClusterOps.Rotation(
-                        rotation.worker(),
-                        rotation.manager(),
-                        rotation.unlockKey(),
-                        rotation.ca()));
+                        rotation.worker(), rotation.manager(), rotation.unlockKey(), rotation.ca()),
+                visible);
+    }
+
+    @Override
+    public void changeResource(ResourceChange change) {
+        resources.apply(change);
+    }
+
+    @Override
+    public Bytes resourceSecret(StoredResource resource) {
+        return resources.secret(resource);
     }
 
     @Override

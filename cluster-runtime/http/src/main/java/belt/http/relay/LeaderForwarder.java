@@ -81,6 +81,7 @@ public final class LeaderForwarder {
         Relay relay =
                 new Relay(exchange, new ToLeader(leader, context.get(), stillLeader), target, body)
                         .with(MARK, Integer.toString(hops + 1))
+                        .with(ClientRights.ROLE, ClientRights.role(exchange).toString())
                         .with(AUTHOR, encoded(author.name()))
                         .with(COMMAND, encoded(author.command()));
         String operator = ClientRights.forwarded(exchange);

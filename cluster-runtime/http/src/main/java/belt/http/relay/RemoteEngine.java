@@ -1,5 +1,6 @@
 package belt.http.relay;
 
+import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.ByteArrayOutputStream;
@@ -142,6 +143,7 @@ public final class RemoteEngine {
     public void forward(Exchange exchange, String target) throws IOException, InterruptedException {
         byte[] read = exchange.bodyRead();
         new Relay(exchange, new Connections(), target, read == null ? null : ByteBuffer.wrap(read))
+                .with(ClientRights.ROLE, ClientRights.role(exchange).toString())
                 .run();
     }
 

@@ -12,6 +12,9 @@ public final class ClientRights {
     /// a revocation earlier. It counts only from managers, and no client's header of this name is forwarded.
     public static final String OPERATOR = "X-Belt-Operator";
 
+    /// Holds the client's role in a request that a manager or gateway forwards. It can only reduce the sender's own rights.
+    public static final String ROLE = "X-Belt-Role";
+
     private static final String OPERATORS = "belt-operator";
     private static final String MANAGER = "swarm-manager";
 
@@ -65,6 +68,17 @@ public final class ClientRights {
                                         : "certificate of '"
                                                 + client.commonName()
                                                 + "' is not an operator's"));
+    }
+
+    /// The role of the client that sent an accepted request, directly or through managers and gateways.
+    public static Permission role(Exchange exchange) {
+        Permission own =
+                exchange.peer() instanceof PeerIdentity.Certificate client
+                                && !client.unit().equals(MANAGER)
+                        ? granted(client)
+                        : Permission.ADMIN;
+        String forwarded = exchange.header(ROLE);
+        return forwarded == null ? own : own.limitedTo(forwarded);
     }
 
     /// The serial number under which the cluster knows a client's certificate.

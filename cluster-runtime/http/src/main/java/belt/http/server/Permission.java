@@ -24,6 +24,12 @@ public enum Permission {
         return Optional.empty();
     }
 
+    /// The lesser of this role and the named one. An unknown name counts as `read`.
+    public Permission limitedTo(String role) {
+        Permission other = granted(UNIT + role).orElse(READ);
+        return includes(other) ? other : this;
+    }
+
     boolean includes(Permission other) {
         return compareTo(other) >= 0;
     }

@@ -8,6 +8,7 @@ import belt.http.swarm.cluster.BackupApi;
 import belt.http.swarm.cluster.MirrorApi;
 import belt.http.swarm.cluster.NodesApi;
 import belt.http.swarm.cluster.OperatorsApi;
+import belt.http.swarm.cluster.ResourcesApi;
 import belt.http.swarm.cluster.SwarmApi;
 import belt.http.swarm.cluster.TicketsApi;
 import belt.http.swarm.image.ClusterImagesApi;
@@ -107,6 +108,7 @@ public final class SwarmRoutes {
         new TicketsApi(gate, clock).addTo(router);
         new OperatorsApi(gate).addTo(router);
         new MirrorApi(gate).addTo(router);
+        new ResourcesApi(gate).addTo(router);
         new PlacementApi(gate).addTo(router);
         new UsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);

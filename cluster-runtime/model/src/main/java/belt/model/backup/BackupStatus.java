@@ -1,5 +1,6 @@
 package belt.model.backup;
 
+import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public record BackupStatus(
         BackupEvent.@Nullable Checked check,
         BackupEvent.@Nullable Pruned pruneFailure) {
     public static final ResourceType<BackupStatus> KIND =
-            new ResourceType<>("backup-status", BackupStatus.class);
+            new ResourceType<>("backup-status", BackupStatus.class, ResourceAccess.INTERNAL);
 
     public static BackupStatus initial(String repository) {
         return new BackupStatus(repository, "", null, null, null, null);

@@ -4,14 +4,16 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
-import belt.client.SharedFile;
 import belt.client.TaskSummary;
 import belt.core.Deadline;
 import belt.model.FileReference;
 import belt.model.TaskState;
+import belt.model.TypedResource;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.route.RouteLabels;
+import belt.model.state.AcmeOrder;
+import belt.model.state.HostCertificate;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.route.RouteState.Stage;
@@ -28,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads the state of routes from the proxy's service and from the labels of the secrets that the leader keeps for them.
+/// Reads the state of routes from the proxy's service and from the certificates and orders that the leader keeps for them.
 public final class RouteStates {
     private static final String WHY_PROXY = "belt why " + ProxyLabels.SERVICE;
     private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -39,7 +41,8 @@ public final class RouteStates {
     private final ClusterClient client;
     private final Optional<ServiceSummary> proxy;
     private final List<TaskSummary> tasks;
-    private final List<SharedFile> secrets;
+    private final List<TypedResource<HostCertificate>> certificates;
+    private final List<TypedResource<AcmeOrder>> orders;
     private final Instant now;
 
     private RouteStates(ClusterClient client, Instant now) {
@@ -50,7 +53,8 @@ public final class RouteStates {
         this.tasks =
                 proxy.map(each -> client.tasks().list(Map.of("service", List.of(each.id()))))
                         .orElse(List.of());
-        this.secrets = client.files().list(SharedFile.Kind.SECRET);
+        this.orders = client.resources().list(AcmeOrder.KIND);
+        this.certificates = client.resources().list(HostCertificate.KIND);
         this.now = now;
         this.client = client;
     }
@@ -159,15 +163,12 @@ public final class RouteStates {
                         .map(each -> each.text("SecretID"))
                         .collect(Collectors.toSet());
         Optional<Instant> expires =
-                files(ProxyLabels.CERTIFICATE, route)
-                        .filter(file -> shown.contains(file.id()))
+                certificates.stream()
+                        .filter(each ->
+                                each.value().host().equals(route.host())
+                                        && shown.contains(each.secretId()))
                         .findFirst()
-                        .map(file ->
-                                Instant.parse(
-                                        file.labels()
-                                                .getOrDefault(
-                                                        ProxyLabels.EXPIRES,
-                                                        Instant.MAX.toString())));
+                        .map(each -> each.value().expiresAt());
         boolean valid = expires.filter(now::isBefore).isPresent();
         String has =
                 route.host()
@@ -177,30 +178,25 @@ public final class RouteStates {
                                                         : " has a certificate that expired at ")
                                                 + time)
                                 .orElse(" has no certificate");
-        Optional<SharedFile> failed =
-                files(ProxyLabels.ORDER, route)
-                        .filter(file -> file.labels().containsKey(ProxyLabels.PROBLEM))
-                        .findFirst();
+        Optional<TypedResource<AcmeOrder>> failed =
+                orders(route).filter(each -> !each.value().problem().isEmpty()).findFirst();
         if (failed.isPresent()) {
-            Map<String, String> order = failed.get().labels();
-            String retry =
-                    order.containsKey(ProxyLabels.RETRY)
-                            ? "; next attempt at " + order.get(ProxyLabels.RETRY)
-                            : "";
+            AcmeOrder order = failed.get().value();
+            String retry = order.retryAt() == null ? "" : "; next attempt at " + order.retryAt();
             return new RouteState(
                     service,
                     route,
                     valid ? Stage.SERVED : Stage.FAILING,
                     has
                             + (expires.isPresent() ? ", and gets no new one: " : ": ")
-                            + order.get(ProxyLabels.PROBLEM)
+                            + order.problem()
                             + retry,
                     retry.isEmpty() ? "" : "belt secret rm " + failed.get().name());
         }
         if (valid) {
             return new RouteState(service, route, Stage.SERVED, "", "");
         }
-        return expires.isPresent() && files(ProxyLabels.ORDER, route).findAny().isEmpty()
+        return expires.isPresent() && orders(route).findAny().isEmpty()
                 ? new RouteState(service, route, Stage.FAILING, has, "")
                 : new RouteState(
                         service,
@@ -210,10 +206,7 @@ public final class RouteStates {
                         "");
     }
 
-    private Stream<SharedFile> files(String part, Route route) {
-        return secrets.stream()
-                .filter(file ->
-                        part.equals(file.labels().get(ProxyLabels.PART))
-                                && route.host().equals(file.labels().get(ProxyLabels.HOST)));
+    private Stream<TypedResource<AcmeOrder>> orders(Route route) {
+        return orders.stream().filter(each -> each.value().host().equals(route.host()));
     }
 }

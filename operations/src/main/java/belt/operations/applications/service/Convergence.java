@@ -10,10 +10,11 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.model.TaskState;
+import belt.model.state.GroupStatus;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.group.GroupStatus;
+import belt.operations.applications.group.StoredGroups;
 import belt.operations.workspace.invocation.Invocation;
 import java.time.Duration;
 import java.time.Instant;
@@ -258,7 +259,7 @@ public final class Convergence {
 
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = invocation.environment().clock().instant();
-            GroupStatus status = GroupStatus.in(client.cluster().inspect().labels());
+            GroupStatus status = StoredGroups.of(client).status();
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }

@@ -5,23 +5,22 @@ import belt.client.NodeSummary;
 import belt.core.Durations;
 import belt.core.Words;
 import belt.model.group.GroupLabels;
-import belt.operations.applications.group.GroupStatus;
-import belt.operations.up.clusterfile.Group;
-import belt.operations.up.clusterfile.GroupRules;
+import belt.model.state.GroupPolicy;
+import belt.model.state.GroupStatus;
+import belt.operations.applications.group.StoredGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /// What the controller of groups has to say.
-record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
+record GroupReasons(GroupPolicy rules, GroupStatus status, Instant now) {
     static GroupReasons of(ClusterClient client, Instant now) {
-        Map<String, String> labels = client.cluster().inspect().labels();
-        return new GroupReasons(GroupRules.in(labels), GroupStatus.in(labels), now);
+        StoredGroups groups = StoredGroups.of(client);
+        return new GroupReasons(groups.policy(), groups.status(), now);
     }
 
     /// @param name its pattern, or what comes before the first bracket of that
@@ -31,7 +30,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                         group.pattern().equals(name) || group.pattern().startsWith(name + "["))
                 .findFirst()
                 .map(group -> {
-                    Set<String> names = Set.copyOf(group.machines().names());
+                    Set<String> names = Set.copyOf(group.names());
                     long ready =
                             nodes.get().stream()
                                     .filter(node -> node.ready() && names.contains(node.hostname()))
@@ -53,10 +52,12 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
     }
 
     private String start() {
-        return rules.service() ? "belt why " + GroupLabels.SERVICE : "belt cluster autoscale";
+        return rules.controller() == GroupPolicy.Controller.SERVICE
+                ? "belt why " + GroupLabels.SERVICE
+                : "belt cluster autoscale";
     }
 
-    private List<String> of(Group group) {
+    private List<String> of(GroupPolicy.MachineGroup group) {
         if (!status.runs(now)) {
             return List.of("no controller runs: " + start());
         }
@@ -90,7 +91,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
     /// For a node that is down.
     List<String> ofNode(String name) {
         return rules.groups().stream()
-                .filter(group -> group.machines().names().contains(name))
+                .filter(group -> group.names().contains(name))
                 .flatMap(group ->
                         (of(group).isEmpty()
                                         ? List.of(
@@ -102,7 +103,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                 .toList();
     }
 
-    private static String named(Group group, String line) {
+    private static String named(GroupPolicy.MachineGroup group, String line) {
         return "group " + group.pattern() + ": " + line;
     }
 }

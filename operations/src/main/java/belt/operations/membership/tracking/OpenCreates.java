@@ -1,6 +1,7 @@
 package belt.operations.membership.tracking;
 
 import belt.core.Words;
+import belt.model.state.OperationRecord;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
@@ -40,7 +41,7 @@ public final class OpenCreates {
         long made = creation.items().stream().filter(item -> !item.id().isEmpty()).count();
         return new ClusterOperation(
                 creation.operation(),
-                stopped ? ClusterOperation.State.INTERRUPTED : ClusterOperation.State.RUNNING,
+                stopped ? OperationRecord.State.INTERRUPTED : OperationRecord.State.RUNNING,
                 "",
                 "belt resume " + creation.operation(),
                 times.isEmpty() ? null : times.getFirst(),

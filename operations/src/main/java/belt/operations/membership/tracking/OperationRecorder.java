@@ -1,9 +1,9 @@
 package belt.operations.membership.tracking;
 
 import belt.core.BeltException;
+import belt.model.state.OperationRecord.State;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.tracking.ClusterOperation.State;
 import belt.operations.workspace.cluster.CreatorLabel;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;

@@ -3,17 +3,14 @@ package belt.operations.membership.tracking;
 import belt.client.ClusterClient;
 import belt.client.ClusterSummary;
 import belt.core.BeltException;
-import belt.model.ClusterSpec;
+import belt.model.state.OperationRecord;
+import belt.model.state.OperationRecord.State;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.tracking.ClusterOperation.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /// The records of a cluster's operations.
@@ -23,95 +20,102 @@ public record OperationRecords(Apis apis) {
     /// Begins a record. An interrupted one of the same command is continued under its number; so is one of the same operator that still seems to
     /// run, since the caller holds the lock that it had.
     ClusterOperation begin(String command, String who, Instant now) throws InterruptedException {
-        var begun = new AtomicReference<ClusterOperation>();
-        change(spec -> {
-            List<ClusterOperation> present = of(spec);
-            int last =
-                    present.stream().mapToInt(each -> Integer.parseInt(each.id())).max().orElse(0);
-            String id = Integer.toString(last + 1);
-            for (ClusterOperation each : present) {
-                if (each.command().equals(command)
-                        && (each.at(now).state() == State.INTERRUPTED
-                                || (each.state().active() && each.who().equals(who)))) {
-                    id = each.id();
-                } else if (each.isOver(now)) {
-                    spec = spec.withoutLabel(each.label());
-                }
+        var fresh = new OperationRecord(State.RUNNING, who, command, now, now, "");
+        while (true) {
+            List<ClusterOperation> present = stored();
+            Optional<ClusterOperation> resumed =
+                    present.reversed().stream()
+                            .filter(each -> each.command().equals(command))
+                            .filter(each ->
+                                    each.at(now).state() == State.INTERRUPTED
+                                            || (each.state().active() && each.who().equals(who)))
+                            .findFirst();
+            String id =
+                    resumed.map(ClusterOperation::id)
+                            .orElseGet(() ->
+                                    Integer.toString(
+                                            present.isEmpty() ? 1 : number(present.getLast()) + 1));
+            Optional<OperationRecord> seen = resumed.map(ClusterOperation::toRecord);
+            // Another command may take the same number first.
+            if (change(id, current -> current.equals(seen) ? Optional.of(fresh) : current)
+                    .equals(Optional.of(fresh))) {
+                removeExpired(present, now);
+                return ClusterOperation.of(id, fresh);
             }
-            var fresh = new ClusterOperation(id, State.RUNNING, who, command, now, now, "");
-            begun.set(fresh);
-            return spec.withLabel(fresh.label(), fresh.text());
-        });
-        return begun.get();
+        }
+    }
+
+    private void removeExpired(List<ClusterOperation> operations, Instant now)
+            throws InterruptedException {
+        for (ClusterOperation each : operations) {
+            if (each.isOver(now)) {
+                change(
+                        each.id(),
+                        current -> current.filter(record -> !record.equals(each.toRecord())));
+            }
+        }
     }
 
     /// Ends the interrupted records of a command that has nothing left to do.
     void finish(String command, Instant now) throws InterruptedException {
-        for (ClusterOperation each : of(apis.manager().client().cluster().inspect().spec())) {
+        for (ClusterOperation each : stored()) {
             if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
                 write(each.with(State.DONE, now, "nothing was left to do"));
             }
         }
     }
 
-    /// Writes a record again.
+    /// Updates a record, and keeps a pending cancellation.
     ///
-    /// @return whether somebody wants the operation to end
+    /// @return whether an operator has asked the running operation to stop
     boolean write(ClusterOperation operation) throws InterruptedException {
-        var cancelling = new AtomicReference<>(false);
-        change(spec -> {
-            String present = spec.labels().getOrDefault(operation.label(), "");
-            boolean wanted =
-                    ClusterOperation.read(operation.label(), present)
-                            .filter(each -> each.state() == State.CANCELLING)
-                            .isPresent();
-            cancelling.set(wanted);
-            ClusterOperation next =
-                    wanted && operation.state() == State.RUNNING
-                            ? operation.with(
-                                    State.CANCELLING,
-                                    Objects.requireNonNull(operation.seen()),
-                                    operation.progress())
-                            : operation;
-            return spec.withLabel(next.label(), next.text());
-        });
-        return cancelling.get();
+        OperationRecord next = operation.toRecord();
+        return isCancelling(
+                change(
+                        operation.id(),
+                        current ->
+                                Optional.of(
+                                        isCancelling(current) && next.state() == State.RUNNING
+                                                ? next.withState(State.CANCELLING)
+                                                : next)));
+    }
+
+    private static boolean isCancelling(Optional<OperationRecord> record) {
+        return record.filter(each -> each.state() == State.CANCELLING).isPresent();
     }
 
     /// Asks the belt that works on it to end after the current step.
     public void cancel(ClusterOperation operation) throws InterruptedException {
-        change(spec -> {
-            String label = operation.label();
-            return ClusterOperation.read(label, spec.labels().getOrDefault(label, ""))
-                    .filter(each -> each.state() == State.RUNNING)
-                    .map(each ->
-                            spec.withLabel(
-                                    label,
-                                    each.with(
-                                                    State.CANCELLING,
-                                                    Objects.requireNonNull(each.seen()),
-                                                    each.progress())
-                                            .text()))
-                    .orElse(spec);
-        });
+        change(
+                operation.id(),
+                current ->
+                        current.map(each ->
+                                each.state() == State.RUNNING
+                                        ? each.withState(State.CANCELLING)
+                                        : each));
     }
 
     /// Forgets one that nobody works on.
     public void remove(ClusterOperation operation) throws InterruptedException {
-        change(spec -> spec.withoutLabel(operation.label()));
+        change(operation.id(), _ -> Optional.empty());
     }
 
-    private void change(UnaryOperator<ClusterSpec> change) throws InterruptedException {
-        apis.manager().client().cluster().change(change);
+    private Optional<OperationRecord> change(
+            String id, UnaryOperator<Optional<OperationRecord>> change)
+            throws InterruptedException {
+        return apis.manager().client().resources().change(OperationRecord.KIND, id, change);
     }
 
-    private static List<ClusterOperation> of(ClusterSpec spec) {
-        var found = new ArrayList<ClusterOperation>();
-        for (Map.Entry<String, String> label : spec.labels().entrySet()) {
-            ClusterOperation.read(label.getKey(), label.getValue()).ifPresent(found::add);
-        }
-        found.sort(Comparator.comparingInt(each -> Integer.parseInt(each.id())));
-        return found;
+    /// Sorted by number.
+    private List<ClusterOperation> stored() throws InterruptedException {
+        return apis.manager().client().resources().list(OperationRecord.KIND).stream()
+                .map(each -> ClusterOperation.of(each.name(), each.value()))
+                .sorted(Comparator.comparingInt(OperationRecords::number))
+                .toList();
+    }
+
+    private static int number(ClusterOperation operation) {
+        return Integer.parseInt(operation.id());
     }
 
     /// All that belts and the managers work on, or did lately.
@@ -119,7 +123,7 @@ public record OperationRecords(Apis apis) {
         ClusterClient client = apis.manager().client();
         ClusterSummary cluster = client.cluster().inspect();
         var all = new ArrayList<ClusterOperation>();
-        of(cluster.spec()).stream().map(each -> each.at(now)).forEach(all::add);
+        stored().stream().map(each -> each.at(now)).forEach(all::add);
         if (cluster.rotatingCa()) {
             all.add(ManagersOperation.caRotation(client.nodes().list(), cluster));
         }

@@ -2,9 +2,10 @@ package belt.operations.up.autoscale;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.model.state.GroupAction;
+import belt.model.state.GroupStatus;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
-import belt.operations.applications.group.GroupStatus;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -94,7 +95,7 @@ public final class GroupController {
                 board.begin(interrupted.get(), "continues to add machines");
                 attempt(
                         interrupted.get(),
-                        GroupStep.Kind.ADD,
+                        GroupAction.ADD,
                         changes,
                         () -> changes.resume(interrupted.get()));
                 return true;
@@ -116,7 +117,7 @@ public final class GroupController {
                                         ::hasOpenCreations)
                         .toList();
         resumed = open.isEmpty();
-        return open.stream().filter(group -> !board.blocks(group, GroupStep.Kind.ADD)).findFirst();
+        return open.stream().filter(group -> !board.blocks(group, GroupAction.ADD)).findFirst();
     }
 
     private GroupPlan look(boolean thorough) throws InterruptedException {
@@ -142,7 +143,7 @@ public final class GroupController {
     private void take(GroupStep planned) throws InterruptedException {
         // after machines that were of no use, one shows whether the next are
         GroupStep step =
-                planned.kind() == GroupStep.Kind.ADD && board.hasPaid(planned.group())
+                planned.kind() == GroupAction.ADD && board.hasPaid(planned.group())
                         ? new GroupStep(
                                 planned.kind(),
                                 planned.group(),
@@ -155,7 +156,7 @@ public final class GroupController {
     }
 
     private void attempt(
-            Group group, GroupStep.Kind kind, GroupChanges changes, GroupChanges.Work work)
+            Group group, GroupAction kind, GroupChanges changes, GroupChanges.Work work)
             throws InterruptedException {
         try {
             work.run();

@@ -3,6 +3,7 @@ package belt.operations.up.autoscale;
 import belt.core.Durations;
 import belt.core.NameRanges;
 import belt.core.Words;
+import belt.model.state.GroupAction;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -67,11 +68,11 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                 return;
             }
             step(
-                    GroupStep.Kind.LABEL,
+                    GroupAction.LABEL,
                     names(present.that(each -> each.state() == Member.State.UNLABELLED)),
                     "");
             step(
-                    GroupStep.Kind.FINISH_REMOVAL,
+                    GroupAction.FINISH_REMOVAL,
                     names(present.that(each -> each.state() == Member.State.RETIRING)),
                     "");
             if (now.settled()) {
@@ -94,10 +95,10 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     Math.clamp(
                             now.rules().replacements()
                                     - now.replaced()
-                                    - planned(GroupStep.Kind.REMOVE_DEAD),
+                                    - planned(GroupAction.REMOVE_DEAD),
                             0,
                             dead.size());
-            step(GroupStep.Kind.REMOVE_DEAD, dead.subList(0, allowed), "dead");
+            step(GroupAction.REMOVE_DEAD, dead.subList(0, allowed), "dead");
             if (allowed < dead.size()) {
                 held.add(
                         "does not replace "
@@ -108,7 +109,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
             }
         }
 
-        private int planned(GroupStep.Kind kind) {
+        private int planned(GroupAction kind) {
             return steps.stream()
                     .filter(step -> step.kind() == kind)
                     .mapToInt(step -> step.names().size())
@@ -145,7 +146,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
             }
             Set<String> taken = Set.copyOf(names(present.members()));
             step(
-                    GroupStep.Kind.ADD,
+                    GroupAction.ADD,
                     group.machines().names().stream()
                             .filter(name -> !taken.contains(name))
                             .limit(affordable)
@@ -179,7 +180,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                 + (pattern.equals(growing.group().pattern()) ? more : 0)
                                 + steps.stream()
                                         .filter(step ->
-                                                step.kind() == GroupStep.Kind.ADD
+                                                step.kind() == GroupAction.ADD
                                                         && step.group().pattern().equals(pattern))
                                         .mapToInt(step -> step.names().size())
                                         .sum();
@@ -213,7 +214,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                                 + each.getKey()
                                                 + "; move or delete the data, or remove the machine with belt rm"));
                 step(
-                        GroupStep.Kind.REMOVE_IDLE,
+                        GroupAction.REMOVE_IDLE,
                         names(present.that(each -> each.mayGo(Member.State.IDLE))).stream()
                                 .limit(surplus)
                                 .toList(),
@@ -221,7 +222,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
             }
         }
 
-        private void step(GroupStep.Kind kind, List<String> names, String reason) {
+        private void step(GroupAction kind, List<String> names, String reason) {
             if (!names.isEmpty()) {
                 steps.add(new GroupStep(kind, present.group(), names, reason));
             }

@@ -1,6 +1,7 @@
 package belt.operations.up.autoscale;
 
 import belt.core.NameRanges;
+import belt.model.state.GroupAction;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -9,24 +10,17 @@ import java.util.List;
 ///
 /// @param names of the machines
 /// @param reason as events show it
-public record GroupStep(Kind kind, Group group, List<String> names, String reason) {
-    /// In the order in which they are done.
-    public enum Kind {
-        LABEL("labels"),
-        FINISH_REMOVAL("finishes the removal of"),
-        REMOVE_DEAD("removes"),
-        ADD("adds"),
-        REMOVE_IDLE("drains and removes");
-
-        private final String words;
-
-        Kind(String words) {
-            this.words = words;
-        }
-    }
-
+public record GroupStep(GroupAction kind, Group group, List<String> names, String reason) {
     String text() {
-        return kind.words + " " + NameRanges.of(names) + (reason.isEmpty() ? "" : ": " + reason);
+        String verb =
+                switch (kind) {
+                    case LABEL -> "labels";
+                    case FINISH_REMOVAL -> "finishes the removal of";
+                    case REMOVE_DEAD -> "removes";
+                    case ADD -> "adds";
+                    case REMOVE_IDLE -> "drains and removes";
+                };
+        return verb + " " + NameRanges.of(names) + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     PlannedChange planned() {

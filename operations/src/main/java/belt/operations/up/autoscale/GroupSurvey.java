@@ -2,13 +2,14 @@ package belt.operations.up.autoscale;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.Sha256;
+import belt.core.codec.RecordCodec;
 import belt.model.Availability;
 import belt.model.NodeState;
+import belt.model.TaskSpec;
+import belt.model.state.GroupStatus;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.applications.group.GroupStatus;
 import belt.operations.applications.relocation.Room;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -58,7 +59,7 @@ final class GroupSurvey {
     private MachineListing.Look machines = new MachineListing.Look(List.of(), Set.of(), List.of());
     private Instant listed = Instant.EPOCH;
     private Set<String> listedFor = Set.of();
-    private final Set<String> futile = new HashSet<>();
+    private final Set<GroupStatus.Unplaceable> futile = new HashSet<>();
 
     /// By the pattern of a group: since when it has an empty machine while tasks wait, and whether it has in this look.
     private final Map<String, Instant> emptySince = new HashMap<>();
@@ -71,7 +72,7 @@ final class GroupSurvey {
     }
 
     /// {@link GroupStatus#futile} after the last look.
-    Set<String> futile() {
+    Set<GroupStatus.Unplaceable> futile() {
         return Set.copyOf(futile);
     }
 
@@ -96,7 +97,7 @@ final class GroupSurvey {
         Instant now = context.environment().clock().instant();
         List<NodeSummary> all = manager.nodes().list();
         Map<String, NodeSummary> nodes = MachineNodes.of(all);
-        keptDead = status.keptDead();
+        keptDead = Set.copyOf(status.keptDead());
         List<NodeSummary> down =
                 nodes.values().stream()
                         .filter(GroupSurvey::isLost)
@@ -112,7 +113,7 @@ final class GroupSurvey {
         if (seeksSpare) {
             keptIdle.clear();
         }
-        Set<String> waiting = new HashSet<>();
+        Set<GroupStatus.Unplaceable> waiting = new HashSet<>();
         Set<String> spare = new HashSet<>();
         futile.clear();
         futile.addAll(status.futile());
@@ -318,13 +319,10 @@ final class GroupSurvey {
                 hopeful);
     }
 
-    private static String key(Group group, ServiceSummary service) {
-        return group.pattern()
-                + " "
-                + service.name()
-                + " "
-                + Sha256.ofText(service.spec().object(ServiceField.task()).toString())
-                        .substring(0, 8);
+    private static GroupStatus.Unplaceable key(Group group, ServiceSummary service) {
+        byte[] task = RecordCodec.of(TaskSpec.class).encode(service.typedSpec().task());
+        return new GroupStatus.Unplaceable(
+                group.pattern(), service.name(), Sha256.ofBytes(task).substring(0, 8));
     }
 
     private static boolean isLabelled(Group group, NodeSummary node) {

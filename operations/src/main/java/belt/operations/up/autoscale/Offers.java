@@ -1,6 +1,7 @@
 package belt.operations.up.autoscale;
 
 import belt.core.BeltException;
+import belt.model.state.GroupAction;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
@@ -38,7 +39,7 @@ final class Offers {
         Offer last = known.get(group);
 
         if ((last == null || now.isAfter(last.asked().plus(LIFE)))
-                && !board.blocks(group, GroupStep.Kind.ADD)) {
+                && !board.blocks(group, GroupAction.ADD)) {
             ClusterFile.Machines machines = group.machines();
             try (MachineProvider provider =
                     context.providers().open(machines.provider(), machines.options())) {
@@ -51,7 +52,7 @@ final class Offers {
                         new Offer(
                                 Cost.of(provider.plan(one)), provider.size(machines.size()), now));
             } catch (BeltException e) {
-                board.failed(group, GroupStep.Kind.ADD, e, false);
+                board.failed(group, GroupAction.ADD, e, false);
             }
         }
         return Optional.ofNullable(known.get(group));

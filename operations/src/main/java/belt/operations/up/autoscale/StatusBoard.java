@@ -3,33 +3,34 @@ package belt.operations.up.autoscale;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Words;
-import belt.model.group.GroupLabels;
+import belt.model.state.GroupAction;
+import belt.model.state.GroupDecision;
+import belt.model.state.GroupPolicy;
+import belt.model.state.GroupStatus;
 import belt.operations.access.AccessWiring;
-import belt.operations.access.api.Apis;
-import belt.operations.applications.group.GroupStatus;
+import belt.operations.applications.group.StoredGroups;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The controller's reading and writing of the cluster's labels. What is new in the status is also a decision: a line of the log, and an
+/// The controller's reading and writing of the stored groups. What is new in the status is also a decision: a line of the log, and an
 /// event. A session that only plans writes nothing. The monitor guards the fields; two threads write.
 final class StatusBoard {
     private final ClusterContext context;
     private GroupStatus status = GroupStatus.NONE;
     private GroupRules rules = GroupRules.NONE;
-    private String rulesText = "";
+    private GroupPolicy policy = GroupPolicy.NONE;
 
     /// Changes that the cluster has not taken yet. A failure must not be forgotten because no manager answered.
     private final List<UnaryOperator<GroupStatus>> unwritten = new ArrayList<>();
@@ -45,15 +46,14 @@ final class StatusBoard {
     /// Reads status and rules.
     synchronized GroupRules read() throws InterruptedException {
         if (!unwritten.isEmpty()) {
-            write(Map.of());
+            write();
         }
-        Map<String, String> labels =
-                new AccessWiring(context).apis().manager().client().cluster().inspect().labels();
-        status = GroupStatus.in(labels);
-        String text = labels.getOrDefault(GroupLabels.RULES, "");
-        if (!text.equals(rulesText)) {
-            rules = GroupRules.in(labels);
-            rulesText = text;
+        StoredGroups groups = groups();
+        status = groups.status();
+        GroupPolicy stored = groups.policy();
+        if (!stored.equals(policy)) {
+            rules = GroupRules.of(stored);
+            policy = stored;
         }
         return rules;
     }
@@ -62,68 +62,60 @@ final class StatusBoard {
         return status;
     }
 
-    synchronized boolean blocks(Group group, GroupStep.Kind kind) {
+    synchronized boolean blocks(Group group, GroupAction kind) {
         return findFailure(group, kind).filter(each -> each.blocks(now())).isPresent();
     }
 
     synchronized boolean hasPaid(Group group) {
-        return findFailure(group, GroupStep.Kind.ADD).filter(each -> each.paid() > 0).isPresent();
+        return findFailure(group, GroupAction.ADD).filter(each -> each.paid() > 0).isPresent();
     }
 
-    private Optional<GroupStatus.Failure> findFailure(Group group, GroupStep.Kind kind) {
-        return Optional.ofNullable(status.failures().get(key(group, kind)));
-    }
-
-    private static String key(Group group, GroupStep.Kind kind) {
-        return group.pattern() + " " + kind;
+    private Optional<GroupStatus.Failure> findFailure(Group group, GroupAction kind) {
+        return status.findFailure(group.pattern(), kind);
     }
 
     /// Forgets the failures of steps that are no longer needed, unless they have cost money.
     synchronized void forgetFailuresBut(List<GroupStep> needed) throws InterruptedException {
-        Set<String> keys =
-                needed.stream()
-                        .map(step -> key(step.group(), step.kind()))
-                        .collect(Collectors.toSet());
-        for (Map.Entry<String, GroupStatus.Failure> each : status.failures().entrySet()) {
-            if (!keys.contains(each.getKey())
-                    && each.getValue().paid() == 0
-                    && now().isAfter(each.getValue().retry().plus(GroupStatus.BEAT))) {
-                change(present -> present.with(each.getKey(), null), Map.of());
+        for (GroupStatus.Failure each : status.failures()) {
+            if (needed.stream()
+                            .noneMatch(step -> each.concerns(step.group().pattern(), step.kind()))
+                    && each.paid() == 0
+                    && now().isAfter(each.retry().plus(GroupStatus.BEAT))) {
+                change(present -> present.withoutFailure(each.group(), each.action()));
             }
         }
     }
 
     /// Reports what the guards hold back.
     synchronized void found(
-            Map<String, List<String>> guards, Set<String> futile, Set<String> keptDead)
+            Map<String, List<String>> guards,
+            Set<GroupStatus.Unplaceable> futile,
+            Set<String> keptDead)
             throws InterruptedException {
-        var held = new TreeMap<String, List<String>>();
-        guards.forEach((group, lines) ->
-                held.put(
-                        group,
-                        Stream.concat(
-                                        lines.stream(),
-                                        futile.stream()
-                                                .filter(key -> key.startsWith(group + " "))
-                                                .sorted()
-                                                .map(key ->
-                                                        "adds no machine for "
-                                                                + key.substring(
-                                                                        group.length() + 1,
-                                                                        key.lastIndexOf(' '))
-                                                                + ": an empty one did not take its tasks"))
-                                .toList()));
-        if (status.doing().isEmpty()
-                && held.equals(status.held())
-                && futile.equals(status.futile())
-                && keptDead.equals(status.keptDead())) {
+        var held = new TreeMap<String, GroupStatus.Hold>();
+        guards.forEach((group, lines) -> {
+            Stream<String> unplaceable =
+                    futile.stream()
+                            .filter(each -> each.group().equals(group))
+                            .map(each ->
+                                    "adds no machine for "
+                                            + each.service()
+                                            + ": an empty one did not take its tasks")
+                            .sorted();
+            held.put(
+                    group,
+                    new GroupStatus.Hold(Stream.concat(lines.stream(), unplaceable).toList()));
+        });
+        UnaryOperator<GroupStatus> found =
+                present -> present.found(held, futile, keptDead).doing(Map.of());
+        GroupStatus before = status;
+        if (found.apply(before).equals(before)) {
             return;
         }
-        Map<String, List<String>> before = status.held();
-        change(present -> present.found(held, futile, keptDead).doing(Map.of()), Map.of());
-        for (Map.Entry<String, List<String>> group : held.entrySet()) {
-            for (String line : group.getValue()) {
-                if (!before.getOrDefault(group.getKey(), List.of()).contains(line)) {
+        change(found);
+        for (Map.Entry<String, GroupStatus.Hold> group : held.entrySet()) {
+            for (String line : group.getValue().reasons()) {
+                if (!before.heldReasons(group.getKey()).contains(line)) {
                     decide(UnaryOperator.identity(), group.getKey(), line);
                 }
             }
@@ -132,14 +124,14 @@ final class StatusBoard {
 
     /// Is written before the step is taken. Another attempt at a step that failed is no new decision.
     synchronized void begin(GroupStep step) throws InterruptedException {
-        int dead = step.kind() == GroupStep.Kind.REMOVE_DEAD ? step.names().size() : 0;
+        int dead = step.kind() == GroupAction.REMOVE_DEAD ? step.names().size() : 0;
         Instant now = now();
         UnaryOperator<GroupStatus> begun =
                 present ->
                         present.replacing(dead, now)
                                 .doing(Map.of(step.group().pattern(), step.text()));
         if (findFailure(step.group(), step.kind()).isPresent()) {
-            change(begun, Map.of());
+            change(begun);
         } else {
             decide(begun, step.group().pattern(), step.text());
         }
@@ -149,9 +141,9 @@ final class StatusBoard {
         decide(present -> present.doing(Map.of(group.pattern(), what)), group.pattern(), what);
     }
 
-    synchronized void succeeded(Group group, GroupStep.Kind kind) throws InterruptedException {
+    synchronized void succeeded(Group group, GroupAction kind) throws InterruptedException {
         UnaryOperator<GroupStatus> done =
-                present -> present.doing(Map.of()).with(key(group, kind), null);
+                present -> present.doing(Map.of()).withoutFailure(group.pattern(), kind);
         Optional<GroupStatus.Failure> failure = findFailure(group, kind);
         if (failure.isPresent()) {
             decide(
@@ -161,12 +153,12 @@ final class StatusBoard {
                             + "; done after "
                             + Words.count(failure.get().attempts(), "failure"));
         } else {
-            change(done, Map.of());
+            change(done);
         }
     }
 
     /// A cause is told once.
-    synchronized void failed(Group group, GroupStep.Kind kind, BeltException problem, boolean paid)
+    synchronized void failed(Group group, GroupAction kind, BeltException problem, boolean paid)
             throws InterruptedException {
         String cause =
                 "failed: "
@@ -180,15 +172,14 @@ final class StatusBoard {
                         + " ("
                         + problem.code().id()
                         + ")";
-        Optional<GroupStatus.Failure> last = findFailure(group, kind);
-        var failure = GroupStatus.Failure.after(last.orElse(null), cause, paid, now());
-        UnaryOperator<GroupStatus> noted =
-                present -> present.doing(Map.of()).with(key(group, kind), failure);
-        boolean told =
-                last.filter(each -> each.cause().endsWith("(" + problem.code().id() + ")"))
-                        .isPresent();
+        GroupStatus.Failure last =
+                findFailure(group, kind)
+                        .orElseGet(() -> GroupStatus.Failure.none(group.pattern(), kind));
+        GroupStatus.Failure failure = last.next(cause, problem.code().id(), paid, now());
+        UnaryOperator<GroupStatus> noted = present -> present.doing(Map.of()).withFailure(failure);
+        boolean told = last.code().equals(failure.code());
         if (told && !failure.blocks(Instant.MAX)) {
-            change(noted, Map.of());
+            change(noted);
         } else {
             decide(noted, group.pattern(), failure.text());
         }
@@ -197,13 +188,18 @@ final class StatusBoard {
     /// Shows that the controller runs, until the thread is interrupted.
     void beat() {
         try {
-            do {
+            while (true) {
+                Instant due = now().plus(GroupStatus.BEAT);
                 try {
-                    write(Map.of());
+                    write();
                 } catch (BeltException e) {
                     context.out().detail("the status was not written: " + e.getMessage());
                 }
-            } while (Deadline.in(GroupStatus.BEAT.plusSeconds(1)).pause(GroupStatus.BEAT));
+                // Readers judge the heartbeat by the wall clock, which jumps when a laptop wakes
+                // up.
+                Deadline.in(GroupStatus.BEAT)
+                        .await(Duration.ofMillis(200), () -> !now().isBefore(due));
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -212,33 +208,32 @@ final class StatusBoard {
     private void decide(UnaryOperator<GroupStatus> change, String group, String text)
             throws InterruptedException {
         context.out().say(now().truncatedTo(ChronoUnit.SECONDS) + "  group " + group + ": " + text);
-        change(change, Map.of(GroupLabels.DECISION, now() + "\t" + group + "\t" + text));
-    }
-
-    private void change(UnaryOperator<GroupStatus> change, Map<String, String> labels)
-            throws InterruptedException {
-        status = change.apply(status);
+        change(change);
         if (!context.planning()) {
-            unwritten.add(change);
-            write(labels);
+            groups().publish(new GroupDecision(now(), group, text));
         }
     }
 
-    private synchronized void write(Map<String, String> labels) throws InterruptedException {
-        Apis apis = new AccessWiring(context).apis();
-        apis.manager()
-                .client()
-                .cluster()
-                .change(spec -> {
-                    GroupStatus stored = GroupStatus.in(spec.labels());
-                    for (UnaryOperator<GroupStatus> change : unwritten) {
-                        stored = change.apply(stored);
-                    }
-                    var all = new HashMap<>(spec.labels());
-                    all.putAll(labels);
-                    return spec.withLabels(all)
-                            .withLabel(GroupLabels.STATUS, stored.at(now()).text());
-                });
+    private void change(UnaryOperator<GroupStatus> change) throws InterruptedException {
+        status = change.apply(status);
+        if (!context.planning()) {
+            unwritten.add(change);
+            write();
+        }
+    }
+
+    private synchronized void write() throws InterruptedException {
+        groups().changeStatus(stored -> {
+            GroupStatus changed = stored;
+            for (UnaryOperator<GroupStatus> change : unwritten) {
+                changed = change.apply(changed);
+            }
+            return changed.at(now());
+        });
         unwritten.clear();
+    }
+
+    private StoredGroups groups() throws InterruptedException {
+        return StoredGroups.of(new AccessWiring(context).apis().manager().client());
     }
 }

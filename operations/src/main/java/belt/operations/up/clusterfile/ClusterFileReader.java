@@ -113,22 +113,6 @@ public final class ClusterFileReader {
         return file;
     }
 
-    /// Reads {@link GroupRules#text}.
-    static GroupRules rules(String label, String text) {
-        YamlNode root = YamlNode.read(label, text);
-        Map<String, YamlNode> top = root.entries(TOP);
-        List<Group> groups =
-                root.require(top, "machines").elements().stream()
-                        .flatMap(part ->
-                                GroupKeys.group(
-                                        part,
-                                        part.entries(MACHINE),
-                                        machines(part, "local", Integer.MAX_VALUE))
-                                        .stream())
-                        .toList();
-        return GroupKeys.rules(root, top.get(GroupKeys.KEY), groups);
-    }
-
     private static PoolRequest pool(Map<String, YamlNode> top) {
         OptionalInt mask =
                 top.containsKey(PoolRequest.MASK_KEY)

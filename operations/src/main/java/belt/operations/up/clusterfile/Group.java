@@ -1,10 +1,11 @@
 package belt.operations.up.clusterfile;
 
-import belt.client.JsonObject;
+import belt.model.state.GroupPolicy;
+import belt.provision.system.SystemRelease;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// Workers whose number the controller keeps between bounds.
 ///
@@ -21,20 +22,41 @@ public record Group(String pattern, int min, int max, ClusterFile.Machines machi
         return all.stream().filter(chosen::contains).toList();
     }
 
-    JsonObject json() {
-        JsonObject json =
-                JsonObject.empty()
-                        .put(pattern, "name")
-                        .put(min, "min")
-                        .put(max, "max")
-                        .put(machines.provider(), "provider")
-                        .put(machines.size(), "size")
-                        .put(machines.region(), "region")
-                        .put(machines.image(), "image")
-                        .put(machines.engine(), "engine")
-                        .put(new TreeMap<>(machines.labels()), "labels")
-                        .put(new TreeMap<>(machines.options()), "options");
-        machines.system().ifPresent(system -> json.put(system.text(), "os"));
-        return json;
+    static Group of(GroupPolicy.MachineGroup stored) {
+        List<String> names = stored.names();
+        return new Group(
+                stored.pattern(),
+                Math.min(stored.min(), names.size()),
+                Math.min(stored.max(), names.size()),
+                new ClusterFile.Machines(
+                        names,
+                        false,
+                        false,
+                        stored.provider(),
+                        stored.size(),
+                        stored.region(),
+                        stored.image(),
+                        Optional.of(stored.os())
+                                .filter(os -> !os.isEmpty())
+                                .map(SystemRelease::parse),
+                        stored.engine(),
+                        stored.labels(),
+                        stored.options(),
+                        "group " + stored.pattern()));
+    }
+
+    GroupPolicy.MachineGroup toPolicy() {
+        return new GroupPolicy.MachineGroup(
+                pattern,
+                min,
+                max,
+                machines.provider(),
+                machines.size(),
+                machines.region(),
+                machines.image(),
+                machines.system().map(SystemRelease::text).orElse(""),
+                machines.engine(),
+                machines.labels(),
+                machines.options());
     }
 }

@@ -6,6 +6,7 @@ import static belt.operations.up.autoscale.Member.State.SERVING;
 import static belt.operations.up.autoscale.Member.State.SET_ASIDE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.model.state.GroupAction;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -113,17 +114,17 @@ class GroupPlanTest {
             if (now.down().size() * 2 >= now.nodes() && now.down().size() > 1) {
                 assertThat(steps).as(what).isEmpty();
             }
-            assertThat(names(steps, GroupStep.Kind.REMOVE_DEAD).size())
+            assertThat(names(steps, GroupAction.REMOVE_DEAD).size())
                     .as(what)
                     .isLessThanOrEqualTo(Math.max(0, now.rules().replacements() - now.replaced()));
             int present = now.groups().stream().mapToInt(each -> each.members().size()).sum();
-            int added = names(steps, GroupStep.Kind.ADD).size();
+            int added = names(steps, GroupAction.ADD).size();
             assertThat(added == 0 || (present + added) * 6 <= 60).as(what).isTrue();
             for (Situation.OfGroup each : now.groups()) {
                 List<GroupStep> own =
                         steps.stream().filter(step -> step.group().equals(each.group())).toList();
-                List<String> more = names(own, GroupStep.Kind.ADD);
-                List<String> idle = names(own, GroupStep.Kind.REMOVE_IDLE);
+                List<String> more = names(own, GroupAction.ADD);
+                List<String> idle = names(own, GroupAction.REMOVE_IDLE);
                 assertThat(
                                 more.isEmpty()
                                         || each.members().size() + more.size()
@@ -143,7 +144,7 @@ class GroupPlanTest {
                             .as(what)
                             .isFalse();
                     assertThat(
-                                    names(own, GroupStep.Kind.REMOVE_DEAD).contains(member.name())
+                                    names(own, GroupAction.REMOVE_DEAD).contains(member.name())
                                             && !member.mayGo(DEAD))
                             .as(what)
                             .isFalse();
@@ -152,7 +153,7 @@ class GroupPlanTest {
         }
     }
 
-    private static List<String> names(List<GroupStep> steps, GroupStep.Kind kind) {
+    private static List<String> names(List<GroupStep> steps, GroupAction kind) {
         return steps.stream()
                 .filter(step -> step.kind() == kind)
                 .flatMap(step -> step.names().stream())

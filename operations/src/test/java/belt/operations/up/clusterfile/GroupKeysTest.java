@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
-import belt.model.group.GroupLabels;
-import java.util.Map;
+import belt.model.state.GroupPolicy;
+import belt.model.state.legacy.LabelForm;
+import belt.model.state.legacy.LegacyForms;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,12 @@ class GroupKeysTest {
                                 "autoscale: {controller: service, budget: $0.5/hour, replacements: 0, down: 90s, idle: 1h}")
                         .rules();
 
-        GroupRules stored = GroupRules.in(Map.of(GroupLabels.RULES, rules.text()));
+        LabelForm<?> form = LegacyForms.findLabelForm(GroupPolicy.KIND).orElseThrow();
+        String label = form.toText(GroupPolicy.KIND.encode(GroupPolicy.NAME, rules.toPolicy()));
+        GroupRules stored =
+                GroupRules.of(
+                        GroupPolicy.KIND.decode(
+                                form.toResource("belt.groups.rules", label).orElseThrow()));
 
         assertThat(stored)
                 .usingRecursiveComparison()

@@ -1,6 +1,7 @@
 package belt.control.https.acme;
 
 import belt.model.route.Acme;
+import belt.model.state.AcmeFailure;
 import belt.pki.Pem;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -134,7 +135,7 @@ public final class AcmeClient implements AutoCloseable {
         return switch (e) {
             case AcmeRateLimitedException limit ->
                     new OrderFailed(
-                            OrderFailed.Kind.LIMITED,
+                            AcmeFailure.LIMITED,
                             "the CA limits requests: " + limit.getProblem(),
                             limit.getRetryAfter().orElse(Instant.EPOCH));
             case AcmeServerException said
@@ -155,13 +156,11 @@ public final class AcmeClient implements AutoCloseable {
 
     private OrderFailed unavailable(String how) {
         return new OrderFailed(
-                OrderFailed.Kind.UNAVAILABLE,
-                "the CA " + acme.directory() + " " + how,
-                Instant.EPOCH);
+                AcmeFailure.UNAVAILABLE, "the CA " + acme.directory() + " " + how, Instant.EPOCH);
     }
 
     private static OrderFailed refused(String why) {
-        return new OrderFailed(OrderFailed.Kind.REFUSED, "the CA refuses: " + why, Instant.EPOCH);
+        return new OrderFailed(AcmeFailure.REFUSED, "the CA refuses: " + why, Instant.EPOCH);
     }
 
     @Override

@@ -1,53 +1,23 @@
 package belt.control.https.acme;
 
-import java.time.Duration;
+import belt.model.state.AcmeFailure;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 
 /// An attempt to get a certificate has failed. The message is for the operator.
 public final class OrderFailed extends Exception {
     private static final long serialVersionUID = 1;
 
-    /// The kinds differ in what another attempt costs.
-    public enum Kind {
-        /// The host name does not lead to the cluster. The CA was not asked.
-        NAME(Duration.ofSeconds(10), Duration.ofMinutes(2)),
-        /// The CA did not answer, or has trouble of its own. The order stands.
-        UNAVAILABLE(Duration.ofSeconds(10), Duration.ofMinutes(30)),
-        /// The CA wants fewer requests. The order stands.
-        LIMITED(Duration.ofMinutes(1), Duration.ofHours(6)),
-        /// The order is lost. These pauses make five attempts in the first hour.
-        REFUSED(Duration.ofMinutes(2), Duration.ofHours(6));
-
-        private static final int MAX_DOUBLINGS = 20;
-
-        private final Duration first;
-        private final Duration longest;
-
-        Kind(Duration first, Duration longest) {
-            this.first = first;
-            this.longest = longest;
-        }
-
-        /// @param earlier how many such failures came before this one
-        public Duration pause(int earlier) {
-            return Collections.min(
-                    List.of(first.multipliedBy(1L << Math.min(earlier, MAX_DOUBLINGS)), longest));
-        }
-    }
-
-    private final Kind kind;
+    private final AcmeFailure kind;
     private final Instant notBefore;
 
     /// @param notBefore the time that the CA has named for the next attempt; long ago if none
-    public OrderFailed(Kind kind, String message, Instant notBefore) {
+    public OrderFailed(AcmeFailure kind, String message, Instant notBefore) {
         super(message);
         this.kind = kind;
         this.notBefore = notBefore;
     }
 
-    public Kind kind() {
+    public AcmeFailure kind() {
         return kind;
     }
 

@@ -8,9 +8,11 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.model.MirrorLease;
-import belt.model.StoredFile;
+import belt.model.StoredResource;
+import belt.model.state.MirrorPart;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
+import belt.store.SystemState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -62,11 +64,11 @@ public final class MirrorApi {
             throw ApiError.badRequest("invalid since: '" + given + "'");
         }
         long since = given.isEmpty() ? 0 : Long.parseLong(given);
-        List<StoredFile> parts =
+        List<StoredResource> parts =
                 parts(leading).stream()
-                        .filter(file ->
+                        .filter(stored ->
                                 classes.stream()
-                                        .anyMatch(each -> name(file).startsWith(each + "-")))
+                                        .anyMatch(each -> stored.name().startsWith(each + "-")))
                         .toList();
         List<String> managers =
                 leading.store()
@@ -83,31 +85,26 @@ public final class MirrorApi {
                             o.array(
                                     "Parts",
                                     parts,
-                                    (w, file) ->
+                                    (w, stored) ->
                                             w.object(part -> {
-                                                part.text("Name", name(file));
-                                                part.number("Version", file.meta().version());
-                                                if (file.meta().version() > since) {
+                                                part.text("Name", stored.name());
+                                                part.number("Version", stored.meta().version());
+                                                if (stored.meta().version() > since) {
                                                     part.text(
                                                             "Data",
                                                             Base64.getEncoder()
                                                                     .encodeToString(
                                                                             leading.control()
-                                                                                    .fileContent(
-                                                                                            file)
+                                                                                    .resourceSecret(
+                                                                                            stored)
                                                                                     .toArray()));
                                                 }
                                             }));
                         }));
     }
 
-    private static List<StoredFile> parts(LocalNode.Standing.Leading leading) {
-        return leading.store()
-                .read(view -> view.files().stream().filter(StoredFile::isMirror).toList());
-    }
-
-    private static String name(StoredFile file) {
-        return file.name().substring(StoredFile.MIRROR.length());
+    private static List<StoredResource> parts(LocalNode.Standing.Leading leading) {
+        return leading.store().read(view -> SystemState.list(view, MirrorPart.KIND));
     }
 
     private static void lease(Exchange exchange, LocalNode.Standing.Leading leading)
@@ -135,8 +132,8 @@ public final class MirrorApi {
         long bytes = written.values().stream().mapToLong(Bytes::length).sum();
         long kept =
                 parts(leading).stream()
-                        .filter(file -> !written.containsKey(name(file)))
-                        .mapToLong(file -> file.sealed().length())
+                        .filter(stored -> !written.containsKey(stored.name()))
+                        .mapToLong(stored -> stored.sealed().length())
                         .sum();
         if (bytes > MAX_WRITE_BYTES || bytes > 0 && kept + bytes > MAX_TOTAL_BYTES) {
             throw ApiError.badRequest(

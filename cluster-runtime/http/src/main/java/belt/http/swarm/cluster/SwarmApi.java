@@ -5,6 +5,7 @@ import belt.http.dto.SwarmJson;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
 import belt.http.swarm.node.BeltLabels;
+import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -14,10 +15,12 @@ import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
+import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.check.SwarmCheck;
 import belt.spec.json.ClusterSpecJson;
 import belt.spec.json.Fields;
+import belt.store.StateLabels;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +46,24 @@ public final class SwarmApi {
                 .on("POST", "/swarm/leave", (exchange, _) -> leave(exchange));
     }
 
-    private static Cluster cluster(LocalNode.Standing.Leading leading) {
+    private static Cluster cluster(Exchange exchange, LocalNode.Standing.Leading leading) {
         return leading.store()
-                .read(view -> Optional.ofNullable(view.cluster()))
+                .read(view ->
+                        Optional.ofNullable(view.cluster())
+                                .map(stored -> visibleState(exchange).show(view, stored)))
                 .orElseThrow(LeaderGate::leaderless);
+    }
+
+    private static StateLabels visibleState(Exchange exchange) {
+        return ClientKind.of(exchange) == ClientKind.OLDER_BELT
+                        || exchange.query().strictFlag(LegacyForms.LABELS_PARAMETER)
+                ? StateLabels.ALL
+                : StateLabels.RULES;
     }
 
     private void inspect(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
-        Cluster cluster = cluster(leading);
+        Cluster cluster = cluster(exchange, leading);
         exchange.json(200, json -> json.object(o -> SwarmJson.members(o, cluster, true)));
     }
 
@@ -65,7 +77,7 @@ public final class SwarmApi {
                         exchange.query().strictFlag("rotateManagerToken"),
                         exchange.query().strictFlag("rotateManagerUnlockKey"),
                         ClusterSpecJson.readSigningCa(body));
-        ClusterSpec now = cluster(leading).spec();
+        ClusterSpec now = cluster(exchange, leading).spec();
 
         ClusterSpec sent = ClusterSpecJson.read(body, now);
         ClusterSpec wanted =
@@ -74,13 +86,13 @@ public final class SwarmApi {
         if (rotation.unlockKey() && !wanted.autoLockManagers()) {
             throw ApiError.badRequest("cannot rotate because autolock is not turned on");
         }
-        leading.control().updateCluster(version, wanted, rotation);
+        leading.control().updateCluster(version, wanted, rotation, visibleState(exchange));
         exchange.empty(200);
     }
 
     private static void unlockKey(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
-        ManagerLock lock = cluster(leading).lock();
+        ManagerLock lock = cluster(exchange, leading).lock();
         String key = lock == null ? "" : lock.key().reveal();
         exchange.json(200, json -> json.object(o -> o.text("UnlockKey", key)));
     }

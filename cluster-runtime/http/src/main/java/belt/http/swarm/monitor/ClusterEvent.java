@@ -11,10 +11,13 @@ import belt.model.Scaling;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
+import belt.model.state.GroupDecision;
+import belt.model.state.legacy.LegacyForms;
 import belt.spec.json.Words;
 import belt.store.Change;
 import belt.store.View;
@@ -41,6 +44,7 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             Change.OfNode.class,
             Change.OfService.class,
             Change.OfFile.class,
+            Change.OfResource.class,
             Change.OfNetwork.class,
             Change.OfTask.class
         };
@@ -57,29 +61,37 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfNetwork(var before, var after) -> network(before, after);
             case Change.OfTask(var before, var after) ->
                     after != null ? task(before, after, view) : stopped(before, view);
-            case Change.OfCluster(var before, var after) -> decision(before, after);
-            case Change.OfAttached _,
-                    Change.OfClaim _,
-                    Change.OfResource _,
-                    Change.OfEverything _ ->
-                    Optional.empty();
+            case Change.OfCluster(var before, var after) ->
+                    decision(findDecision(before == null ? after : before), findDecision(after));
+            case Change.OfResource(var before, var after) ->
+                    decision(findDecision(before), findDecision(after));
+            case Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ -> Optional.empty();
         };
     }
 
     /// What the controller of groups has decided.
-    private static Optional<ClusterEvent> decision(@Nullable Cluster before, Cluster after) {
-        String label = after.spec().labels().getOrDefault(GroupLabels.DECISION, "");
-        String[] parts = label.split("\t", 3);
-        return parts.length < 3
-                        || before == null
-                        || label.equals(before.spec().labels().get(GroupLabels.DECISION))
-                ? Optional.empty()
-                : Optional.of(
+    private static Optional<ClusterEvent> decision(
+            Optional<GroupDecision> before, Optional<GroupDecision> after) {
+        return after.filter(_ -> !after.equals(before))
+                .map(decision ->
                         new ClusterEvent(
                                 GroupLabels.EVENT,
                                 "decide",
-                                parts[1],
-                                Map.of("name", parts[1], "decision", parts[2])));
+                                decision.group(),
+                                Map.of("name", decision.group(), "decision", decision.text())));
+    }
+
+    private static Optional<GroupDecision> findDecision(@Nullable StoredResource resource) {
+        return Optional.ofNullable(resource)
+                .filter(each -> each.kind().equals(GroupDecision.KIND.name()))
+                .map(GroupDecision.KIND::decode);
+    }
+
+    /// Decisions are labels until the cluster's state is migrated.
+    private static Optional<GroupDecision> findDecision(Cluster cluster) {
+        return LegacyForms.findLabelForm(GroupDecision.KIND)
+                .flatMap(form -> form.toResources(cluster.spec().labels()).stream().findFirst())
+                .map(GroupDecision.KIND::decode);
     }
 
     /// The tasks of a removed service are deleted when they end, without a last state.
@@ -183,7 +195,7 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     private static Optional<ClusterEvent> file(
             @Nullable StoredFile before, @Nullable StoredFile after) {
         return Optional.ofNullable(after == null ? before : after)
-                .filter(present -> !present.isMirror())
+                .filter(present -> LegacyForms.findSecretForm(present).isEmpty())
                 .map(present ->
                         new ClusterEvent(
                                 present.kind().toString(),

@@ -15,14 +15,17 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
+import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.SigningCa;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -175,7 +178,14 @@ public interface ClusterControl {
     /// Replaces the cluster's spec, and on request rotates secrets.
     ///
     /// @param version the version that the client saw
-    void updateCluster(long version, ClusterSpec spec, Rotation rotation);
+    /// @param visible the resources that the client saw as labels
+    void updateCluster(long version, ClusterSpec spec, Rotation rotation, StateLabels visible);
+
+    /// Creates, replaces or removes a resource.
+    void changeResource(ResourceChange change);
+
+    /// The decrypted secret content of a resource.
+    Bytes resourceSecret(StoredResource resource);
 
     /// The voting managers, each with whether the leader heard from it recently.
     Map<NodeId, Boolean> managers();

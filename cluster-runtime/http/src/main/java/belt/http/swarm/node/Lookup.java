@@ -61,14 +61,12 @@ public final class Lookup {
     }
 
     /// @throws ApiError 404 if there is none, 400 if it is ambiguous
-    public static StoredFile file(View view, FileKind kind, String text) {
-        List<StoredFile> all =
-                view.files().stream()
-                        .filter(each -> each.kind() == kind && !each.isMirror())
-                        .toList();
-        return view.file(text)
-                .filter(all::contains)
-                .or(() -> view.fileByName(kind, text).filter(all::contains))
+    public static StoredFile file(List<StoredFile> all, FileKind kind, String text) {
+        return all.stream()
+                .filter(each -> each.id().equals(text))
+                .findFirst()
+                .or(() ->
+                        all.stream().filter(each -> each.name().equalsIgnoreCase(text)).findFirst())
                 .orElseGet(() -> only(kind.toString(), text, all, StoredFile::id));
     }
 

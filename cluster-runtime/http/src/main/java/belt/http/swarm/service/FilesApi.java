@@ -7,6 +7,7 @@ import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClientKind;
+import belt.http.swarm.node.ClientRole;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -15,10 +16,12 @@ import belt.http.swarm.node.Requests;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.StoredFile;
+import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import belt.spec.check.FileCheck;
 import belt.spec.json.FileSpecJson;
+import belt.store.SystemState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -52,12 +55,7 @@ public final class FilesApi {
             throws IOException {
         Filters filters = Filters.parse(exchange, FILTERS);
         List<StoredFile> found =
-                cluster.store()
-                        .read(view ->
-                                view.files().stream()
-                                        .filter(each -> each.kind() == kind && !each.isMirror())
-                                        .filter(each -> matches(each, filters))
-                                        .toList());
+                visible(exchange, cluster).stream().filter(each -> matches(each, filters)).toList();
         exchange.longJson(
                 200,
                 json ->
@@ -77,8 +75,21 @@ public final class FilesApi {
         return kind == FileKind.CONFIG ? cluster.control().fileContent(file) : null;
     }
 
-    private StoredFile find(LocalNode.Standing.Leading cluster, List<String> parts) {
-        return cluster.store().read(view -> Lookup.file(view, kind, parts.getFirst()));
+    /// Includes the resources in the form of a secret that the client's role may read.
+    private List<StoredFile> visible(Exchange exchange, LocalNode.Standing.Leading cluster) {
+        ClientRole role = ClientRole.of(exchange, cluster.store());
+        return cluster.store().read(SystemState::files).stream()
+                .filter(file -> file.kind() == kind)
+                .filter(file ->
+                        LegacyForms.findAccess(file)
+                                .map(access -> role.has(access.read()))
+                                .orElse(true))
+                .toList();
+    }
+
+    private StoredFile find(
+            Exchange exchange, LocalNode.Standing.Leading cluster, List<String> parts) {
+        return Lookup.file(visible(exchange, cluster), kind, parts.getFirst());
     }
 
     private void create(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
@@ -91,13 +102,20 @@ public final class FilesApi {
                             + exchange.version());
         }
         FileCheck.check(spec);
+        ReservedObjects.checkFile(exchange, cluster.store(), kind, spec.name(), spec.labels());
+        LegacyForms.findSecretForm(kind, spec.name(), spec.labels())
+                .ifPresent(form ->
+                        ClientRole.of(exchange, cluster.store())
+                                .require(
+                                        form.type().access().write(),
+                                        "creating belt's own secret " + spec.name()));
         String id = cluster.control().createFile(spec);
         exchange.json(201, json -> json.object(o -> o.text("ID", id)));
     }
 
     private void inspect(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
-        StoredFile file = find(cluster, parts);
+        StoredFile file = find(exchange, cluster, parts);
         Bytes content = shown(cluster, file);
         exchange.json(200, json -> StoredFileJson.write(json, file, content));
     }
@@ -107,7 +125,16 @@ public final class FilesApi {
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, kind.toString());
         FileSpec wanted = FileSpecJson.read(kind, Requests.body(exchange));
-        StoredFile file = find(cluster, parts);
+        StoredFile file = find(exchange, cluster, parts);
+        if (LegacyForms.findSecretForm(file).isPresent()
+                || LegacyForms.findSecretForm(file.withLabels(wanted.labels())).isPresent()) {
+            throw new ApiError(
+                    403,
+                    "secret "
+                            + file.name()
+                            + " cannot be updated: its name or labels are reserved for belt");
+        }
+        ReservedObjects.checkFile(exchange, cluster.store(), kind, file.name(), wanted.labels());
         boolean same =
                 wanted.name().equals(file.name())
                         && (wanted.content().length() == 0
@@ -126,7 +153,21 @@ public final class FilesApi {
     }
 
     private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
-        StoredFile file = find(cluster, parts);
+        StoredFile file = find(exchange, cluster, parts);
+        LegacyForms.findAccess(file)
+                .ifPresentOrElse(
+                        access ->
+                                ClientRole.of(exchange, cluster.store())
+                                        .require(
+                                                access.remove(),
+                                                "removing belt's own secret " + file.name()),
+                        () ->
+                                ReservedObjects.checkFile(
+                                        exchange,
+                                        cluster.store(),
+                                        kind,
+                                        file.name(),
+                                        file.labels()));
         cluster.store()
                 .read(view -> StackBackupJobs.removedWith(exchange, view, file, parts.getFirst()))
                 .forEach(job -> cluster.control().removeService(job.id()));

@@ -119,6 +119,7 @@ public final class ServicesApi {
         ServiceSpec sent = read(exchange, Requests.body(exchange));
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
         ServiceCheck.check(spec);
+        ReservedObjects.checkService(exchange, cluster.store(), spec);
         NodePorts.check(spec, null);
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
@@ -156,6 +157,7 @@ public final class ServicesApi {
         ServiceSpec sent = read(exchange, body);
         var warnings = new ArrayList<String>();
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        ReservedObjects.checkService(exchange, cluster.store(), service.spec());
         if (back) {
             cluster.control().rollbackService(service.id(), version);
         } else {
@@ -165,6 +167,7 @@ public final class ServicesApi {
             ServiceSpec spec = preserved.spec();
             warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);
+            ReservedObjects.checkService(exchange, cluster.store(), spec);
             NodePorts.check(spec, service.spec());
             refuseBackupInTrial(cluster, service, spec);
             Secret sentAuth = registryAuth(exchange);
@@ -221,6 +224,7 @@ public final class ServicesApi {
 
     private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        ReservedObjects.checkService(exchange, cluster.store(), service.spec());
         cluster.control().removeService(service.id());
         cluster.store()
                 .read(view ->

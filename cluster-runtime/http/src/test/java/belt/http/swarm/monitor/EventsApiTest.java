@@ -15,7 +15,6 @@ import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
-import belt.model.group.GroupLabels;
 import belt.store.Action;
 import belt.store.Change;
 import java.nio.file.Path;
@@ -114,8 +113,8 @@ class EventsApiTest {
                                 before.spec()
                                         .withLabels(
                                                 Map.of(
-                                                        GroupLabels.DECISION,
-                                                        "now\tw[1:9]\tadds w1"))),
+                                                        "belt.groups.decision",
+                                                        "2026-05-04T10:00:00Z\tw[1:9]\tadds w1"))),
                         before.meta().version()));
         for (int i = 0; i < 1_500; i++) {
             change(1_010, i % 2 == 0 ? Availability.PAUSE : Availability.ACTIVE);

@@ -1,0 +1,173 @@
+package belt.client;
+
+import static belt.client.ApiRequests.retried;
+import static belt.client.ApiRequests.word;
+
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.core.Secret;
+import belt.core.codec.MalformedException;
+import belt.model.Meta;
+import belt.model.ResourceType;
+import belt.model.StoredResource;
+import belt.model.TypedResource;
+import belt.model.state.legacy.LegacyForms;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// belt's own state in the cluster. While the cluster has older managers, kinds that have a legacy form are read and written in that form.
+/// The form is chosen for each call, because a cluster migrates in the middle of its upgrade.
+public final class ResourceClient {
+    private final ApiRequests api;
+    private final LegacyResourceClient legacy;
+
+    ResourceClient(ApiRequests api) {
+        this.api = api;
+        this.legacy = new LegacyResourceClient(api);
+    }
+
+    /// Whether the cluster stores this kind as resources.
+    public boolean supports(ResourceType<?> type) {
+        // No name begins with a dash, so the response is empty.
+        return fetch(type, "-").isPresent();
+    }
+
+    /// Sorted by name. Empty if the cluster cannot store the kind in any form.
+    public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type) {
+        return list(type, "");
+    }
+
+    public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type, String namePrefix) {
+        return fetch(type, namePrefix)
+                .orElseGet(() ->
+                        legacy.list(type).stream()
+                                .filter(each -> each.name().startsWith(namePrefix))
+                                .sorted(Comparator.comparing(StoredResource::name))
+                                .map(type::typed)
+                                .toList());
+    }
+
+    public <T extends Record> Optional<T> find(ResourceType<T> type, String name) {
+        return named(list(type, name), name).map(TypedResource::value);
+    }
+
+    /// Reads a resource, applies a function and writes the result, and starts over if another client wrote in between.
+    ///
+    /// @param change receives and returns an empty value for a resource that does not exist
+    /// @return the value that is now stored
+    public <T extends Record> Optional<T> change(
+            ResourceType<T> type, String name, UnaryOperator<Optional<T>> change) {
+        return retried(() -> {
+            Optional<List<TypedResource<T>>> listed = fetch(type, name);
+            if (listed.isEmpty()) {
+                return legacy.change(type, name, change);
+            }
+            Optional<TypedResource<T>> seen = named(listed.get(), name);
+            Optional<T> before = seen.map(TypedResource::value);
+            Optional<T> after = change.apply(before);
+            if (!after.equals(before)) {
+                String path = path(type, name, seen.map(each -> each.meta().version()).orElse(0L));
+                after.ifPresentOrElse(
+                        value -> api.put(path, body(type.encode(name, value))),
+                        () -> api.delete(path));
+            }
+            return after;
+        });
+    }
+
+    /// Creates or replaces a resource, whatever its current value.
+    public <T extends Record> void put(ResourceType<T> type, String name, T value) {
+        change(type, name, _ -> Optional.of(value));
+    }
+
+    /// Has no effect if the resource does not exist.
+    public <T extends Record> void remove(ResourceType<T> type, String name) {
+        if (LegacyForms.findSecretForm(type).isPresent() && !supports(type)) {
+            named(list(type, name), name).ifPresent(seen -> legacy.removeSecret(seen.secretId()));
+        } else {
+            change(type, name, _ -> Optional.empty());
+        }
+    }
+
+    /// Creates a resource with secret content, unless one of this name exists.
+    ///
+    /// @return the id by which a service mounts the content
+    public <T extends Record> String ensureSecret(
+            ResourceType<T> type, String name, T value, Secret content) {
+        String data =
+                Base64.getEncoder()
+                        .encodeToString(content.reveal().getBytes(StandardCharsets.UTF_8));
+        StoredResource resource = type.encode(name, value);
+        if (find(type, name).isEmpty()) {
+            if (supports(type)) {
+                api.put(path(type, name, 0), body(resource).put(data, "Secret"));
+            } else {
+                legacy.createSecret(type, resource, data);
+            }
+        }
+        return named(list(type, name), name)
+                .orElseThrow(() ->
+                        new BeltException.Conflict(
+                                ClientProblem.CONFLICT,
+                                type.name() + " " + name + " was removed by another client"))
+                .secretId();
+    }
+
+    /// Empty if the cluster does not store the kind as resources.
+    private <T extends Record> Optional<List<TypedResource<T>>> fetch(
+            ResourceType<T> type, String prefix) {
+        try {
+            return Optional.of(
+                    api.getList(path(type) + "?prefix=" + word(prefix)).stream()
+                            .map(json -> decode(type, json))
+                            .toList());
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    private <T extends Record> TypedResource<T> decode(ResourceType<T> type, JsonObject json) {
+        try {
+            var meta =
+                    new Meta(
+                            json.number("Version"),
+                            Instant.parse(json.text("CreatedAt")),
+                            Instant.parse(json.text("UpdatedAt")));
+            return type.typed(
+                    new StoredResource(
+                            type.name(),
+                            json.text("Name"),
+                            meta,
+                            Bytes.of(Base64.getDecoder().decode(json.text("Payload"))),
+                            json.text("SecretID"),
+                            Bytes.empty()));
+        } catch (MalformedException | IllegalArgumentException | DateTimeException e) {
+            throw api.notUnderstood(new IOException(type.name() + ": " + e.getMessage(), e));
+        }
+    }
+
+    private static <T extends Record> Optional<TypedResource<T>> named(
+            List<TypedResource<T>> all, String name) {
+        return all.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private static JsonObject body(StoredResource resource) {
+        return JsonObject.empty()
+                .put(Base64.getEncoder().encodeToString(resource.payload().toArray()), "Payload");
+    }
+
+    private static String path(ResourceType<?> type) {
+        return "/belt/v1/resources/" + type.name();
+    }
+
+    private static String path(ResourceType<?> type, String name, long version) {
+        return path(type) + "/" + word(name) + "?version=" + version;
+    }
+}

@@ -1,0 +1,305 @@
+package belt.daemon.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.agent.describe.NodeDescriber;
+import belt.client.ChangePolicy;
+import belt.client.ClusterClient;
+import belt.client.Credentials;
+import belt.client.ResourceClient;
+import belt.client.SharedFile;
+import belt.client.link.Patience;
+import belt.client.link.Route;
+import belt.core.Bytes;
+import belt.core.Secret;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.FileSpec;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.NetworkSpec;
+import belt.model.NodeDescription;
+import belt.model.ServiceSpec;
+import belt.model.TypedResource;
+import belt.model.state.AcmeOrder;
+import belt.model.state.AutoscalerCredentials;
+import belt.model.state.GroupPolicy;
+import belt.model.state.GroupStatus;
+import belt.model.state.MirrorPart;
+import belt.model.state.OperationRecord;
+import belt.pki.Operator;
+import belt.pki.OperatorCa;
+import belt.pki.OperatorRole;
+import belt.pki.Pem;
+import belt.store.SystemState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// belt's own state through the API of real managers, before and after its migration.
+class SystemStateTest {
+    private static final Secret TOKEN = Secret.of("TOKEN=hidden\n");
+    private static final String CREDENTIALS = AutoscalerCredentials.nameFor(TOKEN);
+    private static final OperationRecord UPGRADE =
+            new OperationRecord(
+                    OperationRecord.State.RUNNING,
+                    "ada",
+                    "belt manager upgrade",
+                    Instant.EPOCH,
+                    Instant.EPOCH,
+                    "");
+
+    @AutoClose private final TestCluster cluster = TestCluster.builder().start();
+    @TempDir private Path folder;
+
+    private TestNode olderNode() {
+        TestNode node = cluster.add();
+        node.machine()
+                .features(
+                        NodeDescriber.ON_NETWORKS.stream()
+                                .filter(each -> !each.equals(NodeDescription.STATE_RESOURCES))
+                                .toList());
+        node.restart();
+        return node;
+    }
+
+    private void upgrade(TestNode node) {
+        node.machine().features(NodeDescriber.ON_NETWORKS);
+        node.restart();
+        awaitMigration(node);
+    }
+
+    private static void awaitMigration(TestNode node) {
+        Await.until(
+                "the migration",
+                () ->
+                        node.membership()
+                                .manager()
+                                .filter(role -> role.store().read(SystemState::isMigrated))
+                                .isPresent());
+    }
+
+    private ClusterClient deployer(TestNode node) throws IOException {
+        KeyPair keys = OperatorCa.newKeyPair();
+        Files.writeString(folder.resolve("ca.pem"), cluster.operatorCa().rootPem());
+        Files.writeString(folder.resolve("key.pem"), Pem.of(keys.getPrivate()).reveal());
+        Files.writeString(
+                folder.resolve("cert.pem"),
+                cluster.operatorCa()
+                        .client(
+                                keys.getPublic(),
+                                new Operator("ci", OperatorRole.DEPLOY),
+                                Duration.ofDays(1))
+                        .pem());
+        return ClusterClient.of(
+                Credentials.read(folder),
+                node.address(),
+                cluster.apiPort(),
+                Route.DIRECT,
+                Patience.of(Duration.ofMinutes(1), Duration.ofMinutes(1)),
+                ChangePolicy.allowedFor(""));
+    }
+
+    private static String storeCredentials(ClusterClient admin) {
+        return admin.resources()
+                .ensureSecret(
+                        AutoscalerCredentials.KIND,
+                        CREDENTIALS,
+                        new AutoscalerCredentials(),
+                        TOKEN);
+    }
+
+    private static ServiceSpec mounting(String service, String id) {
+        return ServiceSpec.ofImage(service, "hello")
+                .changeContainer(container ->
+                        container.secrets(
+                                List.of(
+                                        new FileReference(
+                                                id, CREDENTIALS, "accounts", "0", "0", 0400))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAdminsAndBeltsOwnServicesReachSecretState(boolean migrated) throws IOException {
+        TestNode leader = migrated ? cluster.add() : olderNode();
+        leader.init();
+        ClusterClient admin = leader.api();
+        String id = storeCredentials(admin);
+        admin.services().create(mounting("belt-autoscale", id));
+        assertThat(cluster.store().read(SystemState::isMigrated)).isEqualTo(migrated);
+        assertThatThrownBy(() -> admin.services().create(mounting("mine", id)))
+                .hasMessageContaining("reserved for belt");
+        assertThatThrownBy(() -> admin.resources().remove(AutoscalerCredentials.KIND, CREDENTIALS))
+                .hasMessageContaining("in use");
+
+        for (TestNode node : List.of(leader, cluster.addManager())) {
+            try (ClusterClient ci = deployer(node)) {
+                Bytes data = Bytes.of(new byte[] {1});
+                List<Runnable> requests =
+                        List.of(
+                                () ->
+                                        ci.services()
+                                                .changeTyped(
+                                                        "belt-autoscale",
+                                                        ServiceSpec::forceUpdated),
+                                () ->
+                                        ci.services()
+                                                .rollback(ci.services().require("belt-autoscale")),
+                                () -> ci.services().remove("belt-autoscale"),
+                                () ->
+                                        ci.services()
+                                                .create(ServiceSpec.ofImage("Belt-Proxy", "hello")),
+                                () ->
+                                        ci.files()
+                                                .create(
+                                                        new FileSpec(
+                                                                FileKind.SECRET,
+                                                                "mine",
+                                                                Map.of("belt.https", "certificate"),
+                                                                "",
+                                                                data)),
+                                () ->
+                                        ci.files()
+                                                .create(
+                                                        new FileSpec(
+                                                                FileKind.CONFIG,
+                                                                "belt-proxy-haproxy.cfg-0123456789ab",
+                                                                Map.of(),
+                                                                "",
+                                                                data)),
+                                () -> storeCredentials(ci),
+                                () -> ci.resources().put(OperationRecord.KIND, "1", UPGRADE));
+                assertThat(requests)
+                        .allSatisfy(request ->
+                                assertThatThrownBy(request::run)
+                                        .hasMessageContaining("needs the role admin"));
+                assertThat(ci.files().list(SharedFile.Kind.SECRET)).isEmpty();
+            }
+        }
+
+        admin.services().remove("belt-autoscale");
+        admin.resources().remove(AutoscalerCredentials.KIND, CREDENTIALS);
+        assertThat(admin.files().list(SharedFile.Kind.SECRET)).isEmpty();
+    }
+
+    @Test
+    void aChangeSurvivesAMigrationBetweenItsReadAndItsWrite() {
+        TestNode node = olderNode();
+        node.init();
+        ResourceClient resources = node.api().resources();
+        resources.put(OperationRecord.KIND, "1", UPGRADE);
+        assertThat(node.api().cluster().inspect().labels()).containsOnlyKeys("belt.op.1");
+
+        resources.change(
+                OperationRecord.KIND,
+                "1",
+                seen -> {
+                    if (!resources.supports(OperationRecord.KIND)) {
+                        upgrade(node);
+                        cluster.awaitReady();
+                    }
+                    return seen.map(each -> each.withState(OperationRecord.State.DONE));
+                });
+
+        assertThat(resources.find(OperationRecord.KIND, "1"))
+                .contains(UPGRADE.withState(OperationRecord.State.DONE));
+        assertThat(node.api().cluster().inspect().labels()).isEmpty();
+    }
+
+    @Test
+    void aRestoredOlderBackupIsMigrated() {
+        TestNode older = olderNode();
+        older.init();
+        older.api().resources().put(OperationRecord.KIND, "1", UPGRADE);
+        String id = storeCredentials(older.api());
+
+        TestNode restored = cluster.add();
+        restored.api().cluster().restore(older.api().cluster().backup(), false);
+        awaitMigration(restored);
+
+        assertThat(restored.api().resources().find(OperationRecord.KIND, "1")).contains(UPGRADE);
+        assertThat(restored.api().resources().list(AutoscalerCredentials.KIND))
+                .extracting(TypedResource::secretId)
+                .containsExactly(id);
+    }
+
+    @Test
+    void concurrentChangesAreNotLostAndInvalidOnesAreRejected() {
+        cluster.add().init();
+        ResourceClient resources = cluster.api().resources();
+        resources.change(
+                GroupStatus.KIND,
+                GroupStatus.NAME,
+                seen -> {
+                    if (seen.isEmpty()) {
+                        resources.put(
+                                GroupStatus.KIND,
+                                GroupStatus.NAME,
+                                GroupStatus.NONE.replacing(1, Instant.EPOCH));
+                    }
+                    return Optional.of(seen.orElse(GroupStatus.NONE).replacing(1, Instant.EPOCH));
+                });
+        assertThat(resources.find(GroupStatus.KIND, GroupStatus.NAME).orElseThrow().replaced())
+                .hasSize(2);
+
+        assertThatThrownBy(() -> resources.put(OperationRecord.KIND, "first", UPGRADE))
+                .hasMessageContaining("invalid operation name");
+        assertThatThrownBy(() -> resources.list(MirrorPart.KIND))
+                .hasMessageContaining("not allowed");
+        assertThatThrownBy(() -> cluster.api().cluster().setLabel("belt.groups.rules", "{"))
+                .hasMessageContaining("not in belt's format");
+        cluster.api()
+                .cluster()
+                .setLabel("belt.groups.rules", "{\"machines\":[{\"name\":\"w[1:3]\",\"max\":2}]}");
+        assertThat(resources.find(GroupPolicy.KIND, GroupPolicy.NAME).orElseThrow().groups())
+                .hasSize(1);
+    }
+
+    @Test
+    void aDeployerRetriesAnOrderByRemovingItsSecret() throws IOException {
+        TestNode node = cluster.add();
+        node.init();
+        try (ClusterClient ci = deployer(node)) {
+            ci.networks().create(NetworkSpec.overlay("front"));
+            // No CA is contacted for a reserved name.
+            ci.services()
+                    .create(
+                            ServiceSpec.ofImage("web", "hello")
+                                    .withLabel("belt.route.1.host", "shop.test")
+                                    .changeTask(task ->
+                                            task.withNetworks(
+                                                    List.of(
+                                                            new NetworkAttachmentConfig(
+                                                                    "front", List.of(),
+                                                                    Map.of())))));
+            TypedResource<AcmeOrder> first =
+                    Await.until(
+                                    "an order",
+                                    () -> ci.resources().list(AcmeOrder.KIND),
+                                    orders -> !orders.isEmpty())
+                            .getFirst();
+
+            ci.files().remove(SharedFile.Kind.SECRET, first.name());
+
+            Await.until(
+                    "a new order",
+                    () ->
+                            ci.resources().list(AcmeOrder.KIND).stream()
+                                    .anyMatch(order -> !order.secretId().equals(first.secretId())));
+        }
+    }
+}

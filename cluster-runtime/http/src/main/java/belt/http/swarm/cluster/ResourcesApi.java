@@ -1,0 +1,181 @@
+package belt.http.swarm.cluster;
+
+import belt.core.Bytes;
+import belt.core.codec.MalformedException;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.ClientRole;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Requests;
+import belt.model.Meta;
+import belt.model.ResourceChange;
+import belt.model.ResourceType;
+import belt.model.StoredResource;
+import belt.model.state.ResourceTypes;
+import belt.model.state.legacy.LegacyForms;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
+import belt.store.Store;
+import belt.store.SystemState;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// `/belt/v1/resources`: belt's own state, with compare-and-set writes. Status 404 always means that the cluster does not store the kind as
+/// resources, which is also how older managers respond.
+public final class ResourcesApi {
+    private static final String PATH = "/belt/v1/resources/{kind}";
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,199}");
+    private static final int MAX_RESOURCE_BYTES = 1_000_000;
+    private static final int MAX_KIND_BYTES = 16 << 20;
+
+    /// The approximate memory that a resource takes in addition to its content.
+    private static final int OVERHEAD_BYTES = 500;
+
+    private final LeaderGate gate;
+
+    public ResourcesApi(LeaderGate gate) {
+        this.gate = gate;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", PATH, gate.onLeader(ResourcesApi::list))
+                .on(Permission.DEPLOY, "PUT", PATH + "/{name}", gate.onLeader(ResourcesApi::put))
+                .on(
+                        Permission.DEPLOY,
+                        "DELETE",
+                        PATH + "/{name}",
+                        gate.onLeader(ResourcesApi::remove));
+    }
+
+    private static ResourceType<?> requireType(
+            List<String> parts, LocalNode.Standing.Leading leading) {
+        if (!leading.store().read(SystemState::servesResources)) {
+            throw ApiError.notFound("resources are not available until all managers are upgraded");
+        }
+        return ResourceTypes.find(parts.getFirst())
+                .orElseThrow(() -> ApiError.notFound("unknown resource kind " + parts.getFirst()));
+    }
+
+    private static void list(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException {
+        ResourceType<?> type = requireType(parts, leading);
+        ClientRole.of(exchange, leading.store())
+                .require(type.access().read(), "reading " + type.name() + " resources");
+        String prefix = exchange.query().text("prefix");
+        List<StoredResource> found =
+                leading.store()
+                        .read(view ->
+                                view.resources(type).stream()
+                                        .filter(each -> each.name().startsWith(prefix))
+                                        .toList());
+        exchange.longJson(
+                200, json -> json.array(found, (out, each) -> out.object(o -> members(o, each))));
+    }
+
+    private static void members(JsonWriter out, StoredResource resource) {
+        out.text("Name", resource.name());
+        out.number("Version", resource.meta().version());
+        out.time("CreatedAt", resource.meta().createdAt());
+        out.time("UpdatedAt", resource.meta().updatedAt());
+        out.text("Payload", Base64.getEncoder().encodeToString(resource.payload().toArray()));
+        out.textIfAny("SecretID", resource.secretId());
+    }
+
+    private static void put(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException, InterruptedException {
+        ResourceType<?> type = requireType(parts, leading);
+        ClientRole.of(exchange, leading.store())
+                .require(type.access().write(), "writing " + type.name() + " resources");
+        long version = Requests.version(exchange, "resource");
+        Fields body = Requests.body(exchange);
+        var resource =
+                new StoredResource(type.name(), parts.getLast(), Meta.NEW, bytes(body, "Payload"));
+        validate(type, resource);
+        Bytes secret = bytes(body, "Secret");
+        boolean mountable = !type.access().mountedBy().isEmpty();
+        if (mountable != (secret.length() > 0)) {
+            throw ApiError.badRequest(
+                    type.name()
+                            + " resources "
+                            + (mountable ? "need" : "cannot have")
+                            + " secret content");
+        }
+        checkSize(
+                leading.store(),
+                type,
+                resource.name(),
+                resource.payload().length() + secret.length());
+        leading.control()
+                .changeResource(
+                        new ResourceChange(
+                                type,
+                                resource.name(),
+                                version,
+                                resource.payload(),
+                                mountable ? secret : null));
+        exchange.empty(204);
+    }
+
+    private static void remove(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
+        ResourceType<?> type = requireType(parts, leading);
+        ClientRole.of(exchange, leading.store())
+                .require(type.access().remove(), "removing " + type.name() + " resources");
+        long version = Requests.version(exchange, "resource");
+        if (version == 0) {
+            throw ApiError.badRequest(
+                    "invalid resource version 0: a stored resource has a positive version");
+        }
+        leading.control().changeResource(ResourceChange.remove(type, parts.getLast(), version));
+        exchange.empty(204);
+    }
+
+    private static void validate(ResourceType<?> type, StoredResource resource) {
+        try {
+            type.decode(resource);
+        } catch (MalformedException e) {
+            throw ApiError.badRequest("invalid " + type.name() + " payload: " + e.getMessage());
+        }
+        if (!NAME.matcher(resource.name()).matches() || !LegacyForms.canRepresent(type, resource)) {
+            throw ApiError.badRequest("invalid " + type.name() + " name '" + resource.name() + "'");
+        }
+    }
+
+    private static void checkSize(Store store, ResourceType<?> type, String name, int bytes) {
+        long others =
+                store.read(view ->
+                        view.resources(type).stream()
+                                .filter(each -> !each.name().equals(name))
+                                .mapToLong(each ->
+                                        OVERHEAD_BYTES
+                                                + each.payload().length()
+                                                + each.sealed().length())
+                                .sum());
+        if (bytes > MAX_RESOURCE_BYTES || others + bytes > MAX_KIND_BYTES) {
+            throw ApiError.badRequest(
+                    "%s %s has %d bytes: the limit is %d per resource, and %d per kind, of which %d are used"
+                            .formatted(
+                                    type.name(),
+                                    name,
+                                    bytes,
+                                    MAX_RESOURCE_BYTES,
+                                    MAX_KIND_BYTES,
+                                    others));
+        }
+    }
+
+    private static Bytes bytes(Fields body, String member) {
+        try {
+            return Bytes.of(Base64.getDecoder().decode(body.text(member)));
+        } catch (IllegalArgumentException _) {
+            throw ApiError.badRequest(member + " is not valid Base64");
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package belt.model.state;
+
+import belt.model.ClusterRestore;
+import belt.model.MirrorLease;
+import belt.model.NodeVolumes;
+import belt.model.ResourceType;
+import belt.model.backup.BackupStatus;
+import java.util.List;
+import java.util.Optional;
+
+/// Every kind of resource that this version knows.
+public final class ResourceTypes {
+    public static final List<ResourceType<?>> ALL =
+            List.of(
+                    AcmeAccount.KIND,
+                    AcmeOrder.KIND,
+                    AutoscalerCredentials.KIND,
+                    BackupStatus.KIND,
+                    ClusterRestore.KIND,
+                    GroupDecision.KIND,
+                    GroupPolicy.KIND,
+                    GroupStatus.KIND,
+                    HostCertificate.KIND,
+                    MigrationMarker.KIND,
+                    MirrorLease.KIND,
+                    MirrorPart.KIND,
+                    NodeVolumes.KIND,
+                    OperationRecord.KIND);
+
+    private ResourceTypes() {}
+
+    public static Optional<ResourceType<?>> find(String kind) {
+        return ALL.stream().filter(type -> type.name().equals(kind)).findFirst();
+    }
+
+    /// Whether a service of this name may mount the secret content of some kind. Service names are case-insensitive.
+    public static boolean isSystemService(String name) {
+        return !name.isEmpty()
+                && ALL.stream().anyMatch(type -> type.access().mountedBy().equalsIgnoreCase(name));
+    }
+}

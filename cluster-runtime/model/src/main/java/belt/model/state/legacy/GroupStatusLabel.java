@@ -1,0 +1,122 @@
+package belt.model.state.legacy;
+
+import belt.core.json.Json;
+import belt.model.state.GroupAction;
+import belt.model.state.GroupStatus;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The autoscaler's status as JSON with space-separated keys.
+final class GroupStatusLabel extends LabelForm<GroupStatus> {
+    private static final String KEY = "belt.groups.status";
+    private static final Pattern UNPLACEABLE = Pattern.compile("(.+) (\\S+) (\\S+)");
+    private static final Pattern FAILURE = Pattern.compile("(.+) (\\S+)");
+    private static final Pattern CODE = Pattern.compile("\\(([^()]+)\\)$");
+
+    GroupStatusLabel() {
+        super(GroupStatus.KIND);
+    }
+
+    @Override
+    public String key(String name) {
+        return KEY;
+    }
+
+    @Override
+    public Optional<String> findName(String key) {
+        return key.equals(KEY) ? Optional.of(GroupStatus.NAME) : Optional.empty();
+    }
+
+    @Override
+    GroupStatus parse(String text) {
+        LabelJson json = LabelJson.parse(text);
+        LabelJson held = json.object("held");
+        LabelJson failures = json.object("failures");
+        return new GroupStatus(
+                json.epochSeconds("seen"),
+                json.textMap("doing"),
+                held.names().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        group -> group,
+                                        group -> new GroupStatus.Hold(held.texts(group)))),
+                json.texts("replaced").stream()
+                        .map(each -> Instant.ofEpochSecond(Long.parseLong(each)))
+                        .toList(),
+                json.texts("futile").stream()
+                        .map(UNPLACEABLE::matcher)
+                        .filter(Matcher::matches)
+                        .map(key ->
+                                new GroupStatus.Unplaceable(
+                                        key.group(1), key.group(2), key.group(3)))
+                        .toList(),
+                json.texts("keptDead"),
+                failures.names().stream()
+                        .map(FAILURE::matcher)
+                        .filter(Matcher::matches)
+                        .map(key ->
+                                parseFailure(
+                                        key.group(1),
+                                        GroupAction.valueOf(key.group(2)),
+                                        failures.object(key.group())))
+                        .toList());
+    }
+
+    private static GroupStatus.Failure parseFailure(
+            String group, GroupAction action, LabelJson json) {
+        String cause = json.text("cause", "");
+        Matcher code = CODE.matcher(cause);
+        return new GroupStatus.Failure(
+                group,
+                action,
+                cause,
+                code.find() ? code.group(1) : "",
+                json.number("attempts", 0),
+                json.number("paid", 0),
+                json.epochSeconds("retry"));
+    }
+
+    @Override
+    String format(GroupStatus value) {
+        var held = new TreeMap<String, List<String>>();
+        value.held().forEach((group, hold) -> held.put(group, hold.reasons()));
+        var failures = new TreeMap<String, Object>();
+        for (GroupStatus.Failure each : value.failures()) {
+            failures.put(
+                    each.group() + " " + each.action(),
+                    Map.of(
+                            "cause",
+                            each.cause(),
+                            "attempts",
+                            each.attempts(),
+                            "paid",
+                            each.paid(),
+                            "retry",
+                            each.retry().getEpochSecond()));
+        }
+        var json = new LinkedHashMap<String, Object>();
+        json.put("seen", value.seen().getEpochSecond());
+        json.put("doing", new TreeMap<>(value.doing()));
+        json.put("held", held);
+        json.put(
+                "replaced",
+                value.replaced().stream()
+                        .map(each -> Long.toString(each.getEpochSecond()))
+                        .toList());
+        json.put(
+                "futile",
+                value.futile().stream()
+                        .map(each -> each.group() + " " + each.service() + " " + each.specDigest())
+                        .toList());
+        json.put("keptDead", value.keptDead());
+        json.put("failures", failures);
+        return Json.compact(json);
+    }
+}

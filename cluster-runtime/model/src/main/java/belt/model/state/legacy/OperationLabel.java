@@ -1,0 +1,58 @@
+package belt.model.state.legacy;
+
+import belt.core.json.Json;
+import belt.model.state.OperationRecord;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// An operation as JSON in the label `belt.op.NUMBER`.
+final class OperationLabel extends LabelForm<OperationRecord> {
+
+    private static final String PREFIX = "belt.op.";
+
+    OperationLabel() {
+        super(OperationRecord.KIND);
+    }
+
+    @Override
+    public String key(String name) {
+        return PREFIX + name;
+    }
+
+    @Override
+    public Optional<String> findName(String key) {
+        return key.startsWith(PREFIX)
+                ? Optional.of(key.substring(PREFIX.length()))
+                        .filter(name -> name.matches("[1-9][0-9]{0,8}"))
+                : Optional.empty();
+    }
+
+    @Override
+    OperationRecord parse(String text) {
+        LabelJson json = LabelJson.parse(text);
+        return new OperationRecord(
+                Stream.of(OperationRecord.State.values())
+                        .filter(state -> state.word().equals(json.text("state", "")))
+                        .findFirst()
+                        .orElse(OperationRecord.State.INTERRUPTED),
+                json.text("who", ""),
+                json.text("command", ""),
+                Instant.parse(json.text("began", "")),
+                Instant.parse(json.text("seen", "")),
+                json.text("progress", ""));
+    }
+
+    @Override
+    String format(OperationRecord value) {
+        var json = new LinkedHashMap<String, Object>();
+        json.put("state", value.state().word());
+        json.put("who", value.who());
+        json.put("command", value.command());
+        json.put("began", value.began().toString());
+        json.put("seen", value.seen().toString());
+        json.put("progress", value.progress());
+        return Json.compact(json);
+    }
+}
