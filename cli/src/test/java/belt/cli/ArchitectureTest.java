@@ -12,7 +12,7 @@ import belt.cli.command.LockedRun;
 import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ChangePolicy;
 import belt.core.testkit.ArchitectureContract;
-import belt.operations.access.api.Apis;
+import belt.operations.access.api.ApiClients;
 import belt.operations.access.mirror.ClusterLock;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,7 @@ class ArchitectureTest extends ArchitectureContract {
                                 .check(main()));
     }
 
-    /// `ApiRequests` refuses the changes of a read-only client, and `Apis` makes the clients of a plan read-only.
+    /// `ApiRequests` refuses the changes of a read-only client, and `ApiClients` makes the clients of a plan read-only.
     @Test
     void noChangeOfAClusterBypassesThePolicy() {
         noClasses()
@@ -147,7 +147,7 @@ class ArchitectureTest extends ArchitectureContract {
                                                 && !access.getName().equals("<init>")))
                 .check(main());
         noClasses()
-                .that(not(type(Apis.class)))
+                .that(not(type(ApiClients.class)))
                 .and()
                 .resideOutsideOfPackage("belt.client")
                 .should()

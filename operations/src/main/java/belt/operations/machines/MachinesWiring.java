@@ -47,6 +47,9 @@ import java.util.function.Function;
 
 /// Builds the classes of the `machines` subject for a command.
 public final class MachinesWiring {
+    /// A new machine may accept connections before its first boot has installed the SSH key.
+    private static final Duration REFUSED_KEY_GRACE = Duration.ofSeconds(20);
+
     private final Invocation context;
     private final WorkspaceWiring workspace;
     private final AccessWiring access;
@@ -127,7 +130,7 @@ public final class MachinesWiring {
     public AfterCreation afterCreation(Progress progress) {
         return new AfterCreation(
                 context.cluster(),
-                () -> creations(progress),
+                creations(progress),
                 remover(progress),
                 context.environment(),
                 context.prompt(),
@@ -140,7 +143,7 @@ public final class MachinesWiring {
                 context.cluster(),
                 workspace.providers(),
                 workspace.keys(),
-                () -> creations(progress),
+                creations(progress),
                 operatorAddress(),
                 inventoryUpdates(),
                 context.environment().clock(),
@@ -195,7 +198,7 @@ public final class MachinesWiring {
                 new NodeProvisioner.Limits(
                         context.limits().parallel(),
                         context.limits().timeout(),
-                        Duration.ofSeconds(20),
+                        REFUSED_KEY_GRACE,
                         context.interrupts()),
                 context.out(),
                 progress);

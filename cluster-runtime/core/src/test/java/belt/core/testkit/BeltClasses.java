@@ -6,8 +6,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 /// belt's own classes on this class path, read once for all rules of a test run.
-final class BeltClasses {
-    static final JavaClasses MAIN = read();
+public final class BeltClasses {
+    public static final JavaClasses MAIN = read();
 
     private BeltClasses() {}
 

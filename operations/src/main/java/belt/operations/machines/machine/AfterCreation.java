@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class AfterCreation {
 
     private final ClusterState cluster;
-    private final Supplier<CreationOperations> creations;
+    private final CreationOperations creations;
     private final MachineRemover remover;
     private final Environment environment;
     private final Prompt prompt;
@@ -39,7 +38,7 @@ public final class AfterCreation {
     /// @param progress shows it
     public AfterCreation(
             ClusterState cluster,
-            Supplier<CreationOperations> creations,
+            CreationOperations creations,
             MachineRemover remover,
             Environment environment,
             Prompt prompt,
@@ -127,7 +126,7 @@ public final class AfterCreation {
                     case ASK -> wantsRollback(ends.size() - good, good);
                 };
         if (undo) {
-            creations.get().rollback(creation, kept);
+            creations.rollback(creation, kept);
             remover.forgetIfEmpty();
             out.say("the machines of this create were removed again" + but(kept));
         } else {
@@ -158,7 +157,7 @@ public final class AfterCreation {
                     cluster.inventory().machines().stream()
                             .filter(machine -> stuck.contains(machine.name()))
                             .toList();
-            creations.get().keep(creation, machines, until);
+            creations.keep(creation, machines, until);
             out.say(
                     String.join(", ", stuck.stream().sorted().toList())
                             + (stuck.size() == 1 ? " is" : " are")

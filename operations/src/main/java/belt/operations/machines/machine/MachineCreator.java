@@ -19,7 +19,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Plans and creates the machines of a request. The caller holds the cluster's lock.
@@ -43,7 +42,7 @@ public final class MachineCreator {
     private final ClusterState cluster;
     private final ClusterProviders providers;
     private final ClusterKeys keys;
-    private final Supplier<CreationOperations> newCreations;
+    private final CreationOperations creations;
     private final OperatorAddress operatorAddress;
     private final InventoryUpdates inventory;
     private final InstantSource clock;
@@ -53,7 +52,7 @@ public final class MachineCreator {
             ClusterState cluster,
             ClusterProviders providers,
             ClusterKeys keys,
-            Supplier<CreationOperations> newCreations,
+            CreationOperations creations,
             OperatorAddress operatorAddress,
             InventoryUpdates inventory,
             InstantSource clock,
@@ -61,7 +60,7 @@ public final class MachineCreator {
         this.cluster = cluster;
         this.providers = providers;
         this.keys = keys;
-        this.newCreations = newCreations;
+        this.creations = creations;
         this.operatorAddress = operatorAddress;
         this.inventory = inventory;
         this.clock = clock;
@@ -74,7 +73,6 @@ public final class MachineCreator {
     /// @param provider the provider's name
     public List<Outcome<Machine>> create(String provider, MachineRequest spec)
             throws InterruptedException {
-        CreationOperations creations = newCreations.get();
         var machineOrder =
                 operatorAddress.guarded(
                         providers.type(provider),

@@ -1,5 +1,4 @@
-/// Machines that join the cluster by themselves, from their first boot: tickets, the preparation of the managers, and
-/// the wait until they have joined. See docs/design/cli.md.
+/// Initializes a cluster and joins nodes to it: through their APIs, or by themselves with a ticket at their first boot.
 @NullMarked
 package belt.operations.membership.join;
 
