@@ -61,7 +61,7 @@ final class HostedCluster implements AutoCloseable {
         return start(1);
     }
 
-    private static HostedCluster start(int machines, String... joins)
+    static HostedCluster start(int machines, String... joins)
             throws IOException, GeneralSecurityException {
         Path folder = Files.createTempDirectory("belt-hosted-");
         var cluster = new HostedCluster(folder, new Hosts(machines));

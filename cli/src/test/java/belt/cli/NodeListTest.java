@@ -70,10 +70,6 @@ class NodeListTest {
             assertThat(index.find(id)).map(NodeSummary::hostname).hasValue("node3");
             assertThat(index.find("")).isEmpty();
             assertThat(index.find(id.substring(0, 12))).isEmpty();
-            assertThat(index.findNamed("node4"))
-                    .map(NodeSummary::id)
-                    .hasValue(cluster.node("node4").id());
-            assertThat(index.findNamed("node")).isEmpty();
         }
     }
 }

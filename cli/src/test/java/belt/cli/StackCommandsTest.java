@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What stack commands do to a real cluster, in which order, and their output.
 class StackCommandsTest {
+
     @TempDir private Path folder;
     private ServedWorld world;
     private BeltRun run;
@@ -152,7 +154,7 @@ class StackCommandsTest {
         run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
         world.served().nodes().awaitRunning("shop_api", 1);
         var task = world.served().nodes().tasks().running().getFirst();
-        var begunEarlier = new Explainer(api, InstantSource.system());
+        var begunEarlier = new Explainer((_, _) -> Optional.empty(), api, InstantSource.system());
         task.print("going into the background");
         task.exit(0);
         Await.until("it has ended", () -> api.services().list().getFirst().running() == 0);
@@ -175,7 +177,11 @@ class StackCommandsTest {
         String task = world.served().nodes().awaitRunning("shop_api", 1).getFirst().id();
         run.belt(0, "why", api.services().require("shop_api").id().substring(0, 12));
         assertThat(run.out).startsWith("shop_api: 1 of 1 task runs");
-        assertThat(new Explainer(api, InstantSource.system()).explain(task).nodes()).isEmpty();
+        assertThat(
+                        new Explainer((_, _) -> Optional.empty(), api, InstantSource.system())
+                                .explain(task)
+                                .nodes())
+                .isEmpty();
     }
 
     @Test

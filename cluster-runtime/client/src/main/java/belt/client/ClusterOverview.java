@@ -1,7 +1,10 @@
 package belt.client;
 
+import belt.core.Words;
+import belt.model.Availability;
+import belt.model.NodeState;
+import belt.model.Reachability;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,19 +34,19 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
     /// A node.
     ///
     /// @param name its host name
-    /// @param state `ready`, `down`, `unknown`, `disconnected`
+    /// @param state unknown for a value that only a newer manager knows
     /// @param message the reason for the state; may be empty
-    /// @param availability `active`, `pause`, `drain`
-    /// @param manager `leader`, `reachable` or `unreachable`; empty for a worker
+    /// @param availability pause for such a value
+    /// @param standing null for a worker
     /// @param running how many tasks run there
     /// @param labels without those that belt keeps for itself
     public record Node(
             String id,
             String name,
-            String state,
+            NodeState state,
             String message,
-            String availability,
-            String manager,
+            Availability availability,
+            NodeSummary.@Nullable Standing standing,
             long running,
             Map<String, String> labels) {
         public Node {
@@ -51,7 +54,32 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
         }
 
         public boolean down() {
-            return state.equals("down");
+            return state == NodeState.DOWN;
+        }
+
+        public boolean leader() {
+            return standing != null && standing.leader();
+        }
+
+        public boolean unreachable() {
+            return standing != null && standing.reachability() == Reachability.UNREACHABLE;
+        }
+
+        /// `leader`, `reachable` or `unreachable`; empty for a worker.
+        public String managerText() {
+            return standing == null
+                    ? ""
+                    : leader() ? "leader" : Words.lower(standing.reachability());
+        }
+
+        private static NodeSummary.@Nullable Standing standing(String manager) {
+            return switch (manager) {
+                case "" -> null;
+                case "leader" -> new NodeSummary.Standing(true, Reachability.REACHABLE);
+                default ->
+                        new NodeSummary.Standing(
+                                false, ApiValues.constant(manager, Reachability.UNKNOWN));
+            };
         }
 
         private static Node of(JsonObject node) {
@@ -60,10 +88,10 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
             return new Node(
                     node.text("ID"),
                     node.text("Name"),
-                    node.text("State"),
+                    ApiValues.constant(node.text("State"), NodeState.UNKNOWN),
                     node.text("Message"),
-                    node.text("Availability"),
-                    node.text("Manager"),
+                    ApiValues.constant(node.text("Availability"), Availability.PAUSE),
+                    standing(node.text("Manager")),
                     node.number("Running"),
                     labels);
         }
@@ -128,15 +156,7 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
                     trouble.text("Task"),
                     trouble.text("Node"),
                     trouble.text("Error"),
-                    time(trouble.text("At")));
-        }
-
-        private static Instant time(String text) {
-            try {
-                return Instant.parse(text);
-            } catch (DateTimeParseException _) {
-                return Instant.EPOCH;
-            }
+                    ApiValues.time(trouble.text("At")));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ScriptedNode.Answer;
 import belt.model.Availability;
+import belt.model.NodeState;
 import belt.model.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,6 +101,47 @@ class NewerManagerTest {
                                     .requireFeatures("web", List.of("container.a", "container.b")))
                     .hasMessageContaining(
                             status == 200 ? "uses container.b," : "uses container.a, container.b,");
+        }
+    }
+
+    @Test
+    void unknownValuesAreListedAsSentAndReadCautiously() throws Exception {
+        String objects =
+                """
+                [{"Spec":{"Role":"witness","Availability":"cordon"},"DesiredState":"frozen",
+                  "Status":{"State":"freezing"},"ManagerStatus":{"Reachability":"lagging"}}]
+                """;
+        try (ScriptedNode manager = ScriptedNode.start(folder, _ -> Answer.of(200, objects));
+                ClusterClient client = manager.client()) {
+            NodeSummary node = client.nodes().list().getFirst();
+            assertThat(node.reported())
+                    .isEqualTo(
+                            new NodeSummary.Reported("witness", "cordon", "freezing", "lagging"));
+            assertThat(node.state()).isEqualTo(NodeState.UNKNOWN);
+            assertThat(node.availability()).isEqualTo(Availability.PAUSE);
+            assertThat(node.reachable()).isFalse();
+
+            TaskSummary task = client.tasks().list(Map.of()).getFirst();
+            assertThat(task.stateText()).isEqualTo("freezing");
+            assertThat(task.desiredText()).isEqualTo("frozen");
+            assertThat(task.running()).isFalse();
+            assertThat(task.state().terminal()).isFalse();
+        }
+    }
+
+    @Test
+    void aLabelChangeKeepsUnknownValuesOfNodeAndCluster() throws Exception {
+        String spec = "\"Availability\":\"cordon\",\"Raft\":{\"Witnesses\":2}";
+        try (ScriptedNode node =
+                        ScriptedNode.start(
+                                folder, _ -> Answer.of(200, "{\"Spec\":{" + spec + "}}"));
+                ClusterClient client = node.client()) {
+            client.nodes().change("n1", live -> live.withLabel("a", "b"));
+            client.cluster().setLabel("a", "b");
+            assertThat(node.requests())
+                    .filteredOn(request -> request.startsWith("POST"))
+                    .hasSize(2)
+                    .allMatch(request -> request.endsWith(spec + ",\"Labels\":{\"a\":\"b\"}}"));
         }
     }
 }

@@ -58,7 +58,8 @@ public final class StateReader {
                 names,
                 outdated(answering),
                 withoutHello(file, hello, answering),
-                manager.map(client -> nodes(client, answering)).orElse(Map.of()),
+                manager.map(client -> nodes(apis.machineNodes(client.nodes().list()), answering))
+                        .orElse(Map.of()),
                 manager.map(StateReader::services).orElse(Map.of()));
     }
 
@@ -115,11 +116,11 @@ public final class StateReader {
 
     /// The record of a machine that has left does not count: the machine has to join again.
     private static Map<String, CurrentState.PresentNode> nodes(
-            ClusterClient manager, List<Apis.Reached> answering) {
+            MachineNodes mapping, List<Apis.Reached> answering) {
         var nodes = new LinkedHashMap<String, CurrentState.PresentNode>();
-        for (NodeSummary node : MachineNodes.of(manager.nodes().list()).values()) {
+        for (NodeSummary node : mapping.byName().values()) {
             nodes.put(
-                    node.hostname(),
+                    mapping.nameOf(node),
                     new CurrentState.PresentNode(
                             node.id(),
                             node.role() == Role.MANAGER,

@@ -6,6 +6,7 @@ import belt.client.ServiceDocument;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -47,7 +48,9 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         Forecast forecast = Forecast.of(client).reassigningClaims();
         changeServices(forecast, steps, stacks);
         changeNodes(forecast, steps, nodes);
-        return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
+        return new UpRisks(
+                forecast.result(),
+                quorumLoss(steps, MachineNodes.of(clusterContext.cluster(), nodes)));
     }
 
     /// No manager has answered: there is no cluster yet, or the machines to remove are its silent managers.
@@ -123,7 +126,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
     }
 
     /// Steps that bring managers come first; then the leader, which refuses a demotion that costs the quorum, has the last word.
-    private static Optional<String> quorumLoss(List<UpStep> steps, List<NodeSummary> nodes) {
+    private static Optional<String> quorumLoss(List<UpStep> steps, MachineNodes nodes) {
         var leaving = new HashSet<String>();
         for (UpStep step : steps) {
             switch (step) {

@@ -83,7 +83,7 @@ final class BoardJson {
                 "name", node.name(),
                 "sign", NodeMap.Sign.of(node).name().toLowerCase(Locale.ROOT),
                 "why", node.message(),
-                "manager", node.manager(),
+                "manager", node.managerText(),
                 "running", node.running(),
                 "labels", node.labels());
     }

@@ -79,7 +79,7 @@ final class Dashboard implements Command {
 
     private static Details details(Apis apis, InstantSource clock, boolean node, String word)
             throws InterruptedException {
-        var explainer = new Explainer(apis.manager().client(), clock);
+        var explainer = new Explainer(apis::findNode, apis.manager().client(), clock);
         return node ? explainer.nodeDetails(word) : explainer.serviceDetails(word);
     }
 

@@ -11,6 +11,8 @@ import belt.client.ClusterOverview.Trouble;
 import belt.client.EventStream.Event;
 import belt.core.Durations;
 import belt.core.NaturalOrder;
+import belt.core.Words;
+import belt.model.Availability;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.dashboard.EventText;
 import belt.operations.diagnosis.dashboard.NodeGroups;
@@ -107,10 +109,10 @@ record Frame(
     private String head() {
         ClusterOverview overview = board.overview();
         List<Node> managers =
-                overview.nodes().stream().filter(each -> !each.manager().isEmpty()).toList();
+                overview.nodes().stream().filter(each -> each.standing() != null).toList();
         String leader =
                 managers.stream()
-                        .filter(each -> each.manager().equals("leader"))
+                        .filter(each -> each.leader())
                         .map(Node::name)
                         .findFirst()
                         .orElse("none");
@@ -252,7 +254,8 @@ record Frame(
                         .add("WHY", Tint.BOLD)
                         .toString());
         board.overview().nodes().stream()
-                .filter(each -> passes(each.name() + " " + each.state() + " " + each.labels()))
+                .filter(each ->
+                        passes(each.name() + " " + Words.lower(each.state()) + " " + each.labels()))
                 .sorted(
                         Comparator.comparing((Node each) -> NodeMap.Sign.of(each))
                                 .reversed()
@@ -260,13 +263,15 @@ record Frame(
                 .forEach(each -> {
                     NodeMap.Sign sign = NodeMap.Sign.of(each);
                     String state =
-                            each.availability().equals("active")
-                                    ? each.state()
-                                    : each.state() + " " + each.availability();
+                            each.availability() == Availability.ACTIVE
+                                    ? Words.lower(each.state())
+                                    : Words.lower(each.state())
+                                            + " "
+                                            + Words.lower(each.availability());
                     lines.add(
                             line().cell(each.name(), NAME, Tint.PLAIN)
                                     .cell(sign + " " + state, 12, sign.tint())
-                                    .cell(each.manager(), 11, Tint.PLAIN)
+                                    .cell(each.managerText(), 11, Tint.PLAIN)
                                     .cell(Long.toString(each.running()), 5, Tint.PLAIN)
                                     .add(each.message())
                                     .toString());

@@ -32,13 +32,13 @@ record NodeMap(NodeGroups groups, int columns, boolean colours) {
 
         static Sign of(Node node) {
             return switch (node.state()) {
-                case "ready" ->
+                case READY ->
                         switch (node.availability()) {
-                            case "drain" -> DRAINED;
-                            case "pause" -> PAUSED;
+                            case DRAIN -> DRAINED;
+                            case PAUSE -> PAUSED;
                             default -> READY;
                         };
-                case "down" -> DOWN;
+                case DOWN -> DOWN;
                 default -> UNKNOWN;
             };
         }

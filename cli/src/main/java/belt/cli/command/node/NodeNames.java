@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.state.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +17,22 @@ import java.util.List;
 public final class NodeNames {
     private NodeNames() {}
 
+    /// A machine's name means its current node, even if other nodes have that host name.
+    ///
     /// @param words the operator's; none means `self`
     /// @throws BeltException.NotFound naming the nearest nodes
     static List<NodeSummary> require(Call call, Apis.Reached manager, List<String> words) {
+        return require(call, manager, words, true);
+    }
+
+    /// Refuses a name that several nodes have: whoever removes or demotes one of them may not mean the current one.
+    static List<NodeSummary> requireUnambiguous(
+            Call call, Apis.Reached manager, List<String> words) {
+        return require(call, manager, words, false);
+    }
+
+    private static List<NodeSummary> require(
+            Call call, Apis.Reached manager, List<String> words, boolean byMachine) {
         ClusterClient client = manager.client();
         if (!Selector.of(words, call.get(Globals.MAX_NAMES)).namesOnly()) {
             return new AccessWiring(call.invocation())
@@ -27,10 +41,22 @@ public final class NodeNames {
         }
         var nodes = new ArrayList<NodeSummary>();
         List<String> names = call.names(words.isEmpty() ? List.of("self") : words);
-        for (String name : names) {
-            nodes.add(require(client, name.equals("self") ? client.system().node().id() : name));
+        MachineNodes mapping = MachineNodes.lookUp(call.cluster(), client, names);
+        for (String word : names) {
+            String name = word.equals("self") ? client.system().node().id() : word;
+            nodes.add(
+                    mapping.findOfMachine(name)
+                            .filter(_ -> byMachine)
+                            .orElseGet(() -> require(client, name)));
         }
         return nodes;
+    }
+
+    /// The node of the machine with this name; otherwise as {@link #require(ClusterClient, String)}.
+    public static NodeSummary require(Call call, ClusterClient client, String name) {
+        return MachineNodes.lookUp(call.cluster(), client, List.of(name))
+                .findOfMachine(name)
+                .orElseGet(() -> require(client, name));
     }
 
     /// @param name id, host name, or an id's beginning

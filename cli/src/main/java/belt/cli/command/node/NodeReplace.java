@@ -52,7 +52,8 @@ final class NodeReplace implements Command {
         try {
             old = NodeNames.require(manager, name);
         } catch (BeltException.NotFound e) {
-            if (NodeReplacement.isOver(manager.nodes().list(), name, next)) {
+            if (NodeReplacement.isOver(
+                    call.apis().machineNodes(manager.nodes().list()), name, next)) {
                 return finish(call, clusterContext, name, next);
             }
             throw e;

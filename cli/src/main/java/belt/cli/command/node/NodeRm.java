@@ -34,7 +34,7 @@ final class NodeRm implements Command {
     public int run(Call call) throws InterruptedException {
         Apis apis = call.apis();
         Apis.Reached manager = apis.manager();
-        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        List<NodeSummary> nodes = NodeNames.requireUnambiguous(call, manager, call.arguments());
         List<NodeSummary> removable =
                 nodes.stream()
                         .filter(node -> !node.manager() && (!node.ready() || call.has(force)))

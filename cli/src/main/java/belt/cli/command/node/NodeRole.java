@@ -45,7 +45,10 @@ final class NodeRole implements Command {
     public int run(Call call) throws InterruptedException {
         Apis apis = call.apis();
         Apis.Reached manager = apis.manager();
-        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        List<NodeSummary> nodes =
+                up
+                        ? NodeNames.require(call, manager, call.arguments())
+                        : NodeNames.requireUnambiguous(call, manager, call.arguments());
         for (NodeSummary node : nodes) {
             if (node.waits() && node.role() != role()) {
                 throw new BeltException.Conflict(

@@ -24,6 +24,7 @@ import belt.operations.workspace.plan.PlannedChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// `belt node update`.
 final class NodeUpdate implements Command {
@@ -62,7 +63,10 @@ final class NodeUpdate implements Command {
         }
         Apis apis = call.apis();
         Apis.Reached manager = apis.manager();
-        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        List<NodeSummary> nodes =
+                call.find(role).equals(Optional.of(Role.WORKER))
+                        ? NodeNames.requireUnambiguous(call, manager, call.arguments())
+                        : NodeNames.require(call, manager, call.arguments());
         if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
             Quorum.check(call, manager.client(), nodes);
         }

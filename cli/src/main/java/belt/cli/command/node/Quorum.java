@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
@@ -25,13 +26,15 @@ public final class Quorum {
 
     /// Asks to accept the risk if the quorum would be lost; a plan only names it.
     public static void check(Call call, ClusterClient client, List<NodeSummary> nodes) {
-        List<String> leaving =
-                nodes.stream().filter(NodeSummary::manager).map(NodeSummary::hostname).toList();
-        if (leaving.isEmpty()) {
+        if (nodes.stream().noneMatch(NodeSummary::manager)) {
             return;
         }
+        var managers = Managers.of(MachineNodes.of(call.cluster(), client.nodes().list()));
+        List<String> leaving =
+                nodes.stream().filter(NodeSummary::manager).map(managers::nameOf).toList();
+
         String names = String.join(", ", leaving);
-        var managers = Managers.of(client.nodes().list());
+
         if (managers.count() > leaving.size()) { // the cluster refuses to lose its last manager
             managers.toleranceAfter(Set.copyOf(leaving)).ifPresent(call.out()::say);
             Optional<String> loss =

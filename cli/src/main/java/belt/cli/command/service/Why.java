@@ -40,7 +40,10 @@ final class Why implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Explanation why =
-                new Explainer(call.apis().manager().client(), call.io().clock())
+                new Explainer(
+                                call.apis()::findNode,
+                                call.apis().manager().client(),
+                                call.io().clock())
                         .explain(call.argument(0));
         if (call.out().structured()) {
             call.out().one(view(), why);

@@ -93,12 +93,11 @@ final class LiveCluster implements AutoCloseable {
 
     private static String standing(ClusterOverview overview) {
         List<Node> managers =
-                overview.nodes().stream().filter(each -> !each.manager().isEmpty()).toList();
-        long reached =
-                managers.stream().filter(each -> !each.manager().equals("unreachable")).count();
+                overview.nodes().stream().filter(each -> each.standing() != null).toList();
+        long reached = managers.stream().filter(each -> !each.unreachable()).count();
         String leader =
                 managers.stream()
-                        .filter(each -> each.manager().equals("leader"))
+                        .filter(each -> each.leader())
                         .map(Node::name)
                         .findFirst()
                         .orElse("no leader");

@@ -17,6 +17,7 @@ import belt.core.ShellWords;
 import belt.model.TaskState;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.Login;
 import belt.operations.applications.service.TaskName;
@@ -167,7 +168,7 @@ final class Exec implements Command {
     private int inContainer(
             Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
             throws InterruptedException {
-        Machine machine = machine(cluster, client.nodes().require(task.nodeId()));
+        Machine machine = machine(cluster, client, client.nodes().require(task.nodeId()));
         String container = task.containerId();
         if (container.isEmpty() || task.image().isEmpty()) {
             throw new BeltException.Refused(
@@ -292,10 +293,9 @@ final class Exec implements Command {
         return (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt ls");
     }
 
-    private static Machine machine(ClusterState cluster, NodeSummary node) {
-        return cluster.inventory().machines().stream()
-                .filter(each -> each.name().equals(node.hostname()))
-                .findFirst()
+    private static Machine machine(ClusterState cluster, ClusterClient client, NodeSummary node) {
+        return MachineNodes.lookUp(cluster, client, List.of(node.hostname()))
+                .findMachine(node)
                 .orElseThrow(() ->
                         new BeltException.NotFound(
                                         StateProblem.NO_MACHINE,

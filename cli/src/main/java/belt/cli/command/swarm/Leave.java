@@ -129,7 +129,7 @@ final class Leave implements Command {
         guard.show();
         boolean goesOn =
                 managers.nodes().orElse(List.of()).stream()
-                        .anyMatch(node -> !names.contains(node.hostname()));
+                        .anyMatch(node -> !names.contains(managers.nameOf(node)));
         if (goesOn || !call.has(force)) {
             guard.ask();
         }

@@ -16,6 +16,7 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.NodeBundles;
@@ -235,7 +236,7 @@ final class Upgrade implements Command {
     }
 
     private static void confirmQuorum(Call call, UpgradePlan plan) {
-        var managers = Managers.of(plan.nodes());
+        var managers = Managers.of(MachineNodes.of(call.cluster(), plan.nodes()));
         List<String> vital = managers.vital(plan.inPlace().interrupted());
         if (!vital.isEmpty() && managers.count() > 1) {
             new WorkspaceWiring(call.invocation())

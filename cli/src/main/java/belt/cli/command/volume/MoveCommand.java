@@ -12,7 +12,6 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
@@ -71,7 +70,7 @@ final class MoveCommand implements Command {
         ClusterClient manager = call.apis().manager().client();
         List<ClaimedVolume> all = ClaimedVolume.list(manager);
         ClaimedVolume volume = requireVolume(call, manager, all);
-        NodeSummary node = NodeNames.require(manager, call.argument(1));
+        NodeSummary node = NodeNames.require(call, manager, call.argument(1));
         List<ClaimedVolume> group = VolumeMove.together(all, volume);
         boolean there = volume.claim().nodeId().equals(node.id());
         if (!there || volume.claim().version() == 0) {
@@ -115,7 +114,7 @@ final class MoveCommand implements Command {
                 && all.stream().noneMatch(each -> each.name().equals(name))) {
             ClaimedVolume volume =
                     ClaimedVolume.unclaimed(
-                            manager, name, NodeNames.require(manager, call.argument(1)));
+                            manager, name, NodeNames.require(call, manager, call.argument(1)));
             if (call.given(retained)
                     || !volume.services().isEmpty()
                     || manager.volumes().reported().values().stream()
@@ -142,12 +141,7 @@ final class MoveCommand implements Command {
                                                     claim,
                                                     manager,
                                                     call.apis()
-                                                            .of(
-                                                                    new AccessWiring(
-                                                                                    call
-                                                                                            .invocation())
-                                                                            .selection()
-                                                                            .one(node.hostname())))
+                                                            .of(call.apis().requireMachine(node)))
                                             .isPresent()))) {
                 unsettled.add(volume);
             }

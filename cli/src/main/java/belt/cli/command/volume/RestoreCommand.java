@@ -58,7 +58,7 @@ final class RestoreCommand implements Command {
         BackupJob job = BackupJob.require(manager, call.argument(0));
         NodeSummary node =
                 call.arguments().size() > 1
-                        ? NodeNames.require(manager, call.argument(1))
+                        ? NodeNames.require(call, manager, call.argument(1))
                         : presentNode(manager, job.volume());
         var restore =
                 new VolumeRestore(ClusterContext.of(call.invocation(), call.cluster()), job, node);

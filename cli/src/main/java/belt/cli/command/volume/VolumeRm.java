@@ -124,10 +124,7 @@ final class VolumeRm implements Command {
                     for (RetainedCopy copy : copies) {
                         copy.requireRemovable(apis.manager().client());
 
-                        apis.of(
-                                        new AccessWiring(call.invocation())
-                                                .selection()
-                                                .one(copy.node().hostname()))
+                        apis.of(call.apis().requireMachine(copy.node()))
                                 .disk()
                                 .removeCopy(copy.volume(), copy.id());
                         call.out().result(Result.of("copy", copy.id(), "removed"), copy.id());

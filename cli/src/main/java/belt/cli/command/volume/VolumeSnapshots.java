@@ -43,7 +43,7 @@ final class VolumeSnapshots implements Command {
                         .findFirst();
         NodeSummary node =
                 call.arguments().size() > 1
-                        ? NodeNames.require(manager, call.argument(1))
+                        ? NodeNames.require(call, manager, call.argument(1))
                         : BackupRepository.defaultNode(manager, claim);
         return Execution.of(
                         call,

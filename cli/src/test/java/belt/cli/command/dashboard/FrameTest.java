@@ -11,11 +11,16 @@ import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
 import belt.client.EventStream.Event;
 import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.model.Availability;
+import belt.model.NodeState;
+import belt.model.Reachability;
 import belt.operations.diagnosis.dashboard.Board;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +32,21 @@ class FrameTest {
     private static Node node(int number, String state, String message) {
         String manager = number > 3 ? "" : number == 1 ? "leader" : "reachable";
         Map<String, String> labels = Map.of("rack", number % 2 == 0 ? "b" : "a");
-        return new Node("n" + number, "web" + number, state, message, "active", manager, 2, labels);
+        return new Node(
+                "n" + number,
+                "web" + number,
+                NodeState.valueOf(state.toUpperCase(Locale.ROOT)),
+                message,
+                Availability.ACTIVE,
+                manager.isEmpty()
+                        ? null
+                        : new NodeSummary.Standing(
+                                manager.equals("leader"),
+                                manager.equals("unreachable")
+                                        ? Reachability.UNREACHABLE
+                                        : Reachability.REACHABLE),
+                2,
+                labels);
     }
 
     private static Board board(List<Node> nodes, Service... services) {

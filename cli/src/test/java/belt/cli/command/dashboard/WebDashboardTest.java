@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Availability;
+import belt.model.NodeState;
+import belt.model.Reachability;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.why.Details;
 import belt.operations.diagnosis.why.Explanation;
@@ -22,7 +26,15 @@ import org.junit.jupiter.api.Test;
 
 class WebDashboardTest {
     private static final Node NODE =
-            new Node("n1", "</script><b>", "ready", "", "active", "leader", 0, Map.of());
+            new Node(
+                    "n1",
+                    "</script><b>",
+                    NodeState.READY,
+                    "",
+                    Availability.ACTIVE,
+                    new NodeSummary.Standing(true, Reachability.REACHABLE),
+                    0,
+                    Map.of());
     private static final Board BOARD =
             new Board(
                     "shop",

@@ -3,6 +3,7 @@ package belt.operations.access.api;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
+import belt.client.NodeSummary;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
@@ -234,6 +235,29 @@ public final class Apis implements Connections.Kept {
 
     private Optional<Machine> active() {
         return cluster.activeHost().flatMap(this::findMachine);
+    }
+
+    /// The mapping between the inventory's machines and these nodes.
+    public MachineNodes machineNodes(List<NodeSummary> nodes) {
+        return MachineNodes.of(cluster, nodes);
+    }
+
+    /// As {@link MachineNodes#find}.
+    public Optional<NodeSummary> findNode(ClusterClient manager, String name) {
+        return MachineNodes.lookUp(cluster, manager, List.of(name)).find(name);
+    }
+
+    /// Records the ids of the nodes that machines have become.
+    public void recordNodes(Map<Machine, String> ids) {
+        cluster.inventory().nodeIds().record(ids);
+    }
+
+    /// The machine of a node.
+    ///
+    /// @throws BeltException.NotFound if the inventory has none
+    public Machine requireMachine(NodeSummary node) throws InterruptedException {
+        return MachineNodes.lookUp(cluster, manager().client(), List.of(node.hostname()))
+                .requireMachine(node);
     }
 
     /// The machine of this name in the cluster's inventory.

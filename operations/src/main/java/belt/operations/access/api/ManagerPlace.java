@@ -8,7 +8,6 @@ import belt.provider.IpAddress;
 import belt.provider.Machine;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +26,11 @@ public record ManagerPlace(
     /// cluster may still have its former one.
     public static List<ManagerPlace> of(ClusterState cluster, List<NodeSummary> nodes) {
         ClusterSites sites = ClusterSites.of(cluster);
-        var machines = new HashMap<String, Machine>();
-        cluster.inventory().machines().forEach(machine -> machines.put(machine.name(), machine));
+        MachineNodes mapping = MachineNodes.of(cluster, nodes);
         return nodes.stream()
                 .filter(NodeSummary::manager)
                 .map(node -> {
-                    Optional<Machine> machine = Optional.ofNullable(machines.get(node.hostname()));
+                    Optional<Machine> machine = mapping.findMachine(node);
                     return new ManagerPlace(
                             node.hostname(),
                             siteOf(node, machine.map(each -> sites.network(each).site())),

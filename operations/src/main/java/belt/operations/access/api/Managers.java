@@ -14,13 +14,12 @@ import java.util.function.Function;
 /// The cluster's managers, for operations that stop or remove their machines: more than half of all managers must
 /// answer, or the cluster has no quorum.
 ///
-/// @param nodes all nodes; empty if no manager answers, an empty list if there is no cluster yet
+/// @param mapping all nodes; empty if no manager answers, without nodes if there is no cluster yet
 /// @param members if no manager answers: the machines that may be in the cluster
 /// @param workers those of them that say themselves that they are workers
-public record Managers(
-        Optional<List<NodeSummary>> nodes, Set<String> members, Set<String> workers) {
+public record Managers(Optional<MachineNodes> mapping, Set<String> members, Set<String> workers) {
     /// No managers.
-    public static final Managers NONE = of(List.of());
+    public static final Managers NONE = of(MachineNodes.withoutMachines(List.of()));
 
     public Managers {
         members = Set.copyOf(members);
@@ -28,8 +27,18 @@ public record Managers(
     }
 
     /// As a manager has listed them.
-    public static Managers of(List<NodeSummary> nodes) {
+    public static Managers of(MachineNodes nodes) {
         return new Managers(Optional.of(nodes), Set.of(), Set.of());
+    }
+
+    /// All nodes; empty if no manager answers.
+    public Optional<List<NodeSummary>> nodes() {
+        return mapping.map(MachineNodes::all);
+    }
+
+    /// As {@link MachineNodes#nameOf}.
+    public String nameOf(NodeSummary node) {
+        return mapping.orElseThrow().nameOf(node);
     }
 
     /// Whether a machine is a manager, or a member of a cluster whose managers are unknown.
@@ -102,11 +111,7 @@ public record Managers(
 
     private String named(Set<String> machines) {
         List<String> gone =
-                all().stream()
-                        .map(NodeSummary::hostname)
-                        .filter(machines::contains)
-                        .sorted()
-                        .toList();
+                all().stream().map(this::nameOf).filter(machines::contains).sorted().toList();
         return gone.size() > 3 ? gone.size() + " managers" : String.join(", ", gone);
     }
 
@@ -121,7 +126,7 @@ public record Managers(
 
     /// The name of the leader, if there is a cluster and it is known.
     public Optional<String> findLeader() {
-        return all().stream().filter(NodeSummary::leader).map(NodeSummary::hostname).findFirst();
+        return all().stream().filter(NodeSummary::leader).map(this::nameOf).findFirst();
     }
 
     /// How many managers there are, as far as is known.
@@ -133,7 +138,7 @@ public record Managers(
     /// and enough of those answer.
     public Optional<String> lossAfter(Set<String> leaving) {
         List<NodeSummary> left =
-                all().stream().filter(node -> !leaving.contains(node.hostname())).toList();
+                all().stream().filter(node -> !leaving.contains(nameOf(node))).toList();
         if (left.size() == count()) {
             return doubtAbout(leaving);
         }
@@ -163,7 +168,7 @@ public record Managers(
     public Optional<String> toleranceAfter(Set<String> leaving) {
         return tolerance(
                 answeringWithout(leaving),
-                all().stream().filter(node -> !leaving.contains(node.hostname())).count());
+                all().stream().filter(node -> !leaving.contains(nameOf(node))).count());
     }
 
     private Optional<String> tolerance(long answering, long members) {
@@ -185,35 +190,35 @@ public record Managers(
     public List<String> silent() {
         return all().stream()
                 .filter(node -> !node.reachable())
-                .map(NodeSummary::hostname)
+                .map(this::nameOf)
                 .sorted(NaturalOrder.INSTANCE)
                 .toList();
     }
 
     /// Those of these machines that are nodes.
     public List<NodeSummary> nodesOf(Set<String> machines) {
-        return nodes.orElse(List.of()).stream()
-                .filter(node -> machines.contains(node.hostname()))
+        return nodes().orElse(List.of()).stream()
+                .filter(node -> machines.contains(nameOf(node)))
                 .toList();
     }
 
     private boolean isLostWithout(Set<String> machines) {
-        boolean any = all().stream().anyMatch(node -> machines.contains(node.hostname()));
+        boolean any = all().stream().anyMatch(node -> machines.contains(nameOf(node)));
         return any && answeringWithout(machines) * 2 <= all().size();
     }
 
     private long answeringWithout(Set<String> machines) {
         return all().stream()
                 .filter(NodeSummary::reachable)
-                .filter(node -> !machines.contains(node.hostname()))
+                .filter(node -> !machines.contains(nameOf(node)))
                 .count();
     }
 
     private List<NodeSummary> all() {
-        return nodes.orElse(List.of()).stream().filter(NodeSummary::manager).toList();
+        return nodes().orElse(List.of()).stream().filter(NodeSummary::manager).toList();
     }
 
     private Optional<NodeSummary> manager(String machine) {
-        return MachineNodes.find(all(), machine);
+        return mapping.flatMap(nodes -> nodes.find(machine)).filter(NodeSummary::manager);
     }
 }

@@ -68,12 +68,6 @@ public final class NodeIndex {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /// The first with exactly this host name.
-    public Optional<NodeSummary> findNamed(String name) {
-        return (all == null ? noted(client.nodes().list(Map.of("name", List.of(name)))) : all)
-                .stream().filter(node -> node.hostname().equals(name)).findFirst();
-    }
-
     private List<NodeSummary> noted(List<NodeSummary> nodes) {
         nodes.forEach(node -> byId.put(node.id(), node));
         return nodes;

@@ -147,14 +147,16 @@ public final class NodeSelection {
         var labels = new HashMap<String, Map<String, String>>();
         cluster.lastFailed()
                 .forEach(name -> groups.put(name, new HashSet<>(Set.of("last-failed"))));
-        for (NodeSummary node : nodes) {
-            Set<String> own = groups.computeIfAbsent(node.hostname(), _ -> new HashSet<>());
-            own.add(node.manager() ? "managers" : "workers");
-            if (node.state() == NodeState.DOWN) {
-                own.add("down");
-            }
-            labels.put(node.hostname(), node.labels());
-        }
+        MachineNodes.of(cluster, nodes)
+                .byName()
+                .forEach((name, node) -> {
+                    Set<String> own = groups.computeIfAbsent(name, _ -> new HashSet<>());
+                    own.add(node.manager() ? "managers" : "workers");
+                    if (node.state() == NodeState.DOWN) {
+                        own.add("down");
+                    }
+                    labels.put(name, node.labels());
+                });
         return new NodeFacts(groups, labels);
     }
 
@@ -162,25 +164,26 @@ public final class NodeSelection {
     ///
     /// @param all all nodes of the cluster
     public List<NodeSummary> nodes(List<String> words, List<NodeSummary> all) {
-        var machines = new HashMap<String, Machine>();
-        cluster.inventory().machines().forEach(each -> machines.put(each.name(), each));
+        MachineNodes mapping = MachineNodes.of(cluster, all);
         var byId = new LinkedHashMap<String, NodeSummary>();
         all.forEach(node -> byId.put(node.id(), node));
         List<Machine> asMachines =
-                all.stream().map(node -> asMachine(node, machines.get(node.hostname()))).toList();
+                all.stream()
+                        .map(node -> asMachine(node, mapping.findMachine(node).orElse(null)))
+                        .toList();
         return Selector.of(words, maxNames).select(asMachines, facts(cluster, all)).stream()
                 .flatMap(machine -> Optional.ofNullable(byId.get(machine.id())).stream())
                 .toList();
     }
 
-    /// @param machine of the same name; null if there is none on record
+    /// @param machine null if there is none on record
     private static Machine asMachine(NodeSummary node, @Nullable Machine machine) {
         if (machine == null) {
             return Machine.named(node.hostname(), node.id(), "", "")
                     .state(MachineState.ACTIVE)
                     .build();
         }
-        return Machine.named(node.hostname(), node.id(), machine.provider(), machine.cluster())
+        return Machine.named(machine.name(), node.id(), machine.provider(), machine.cluster())
                 .region(machine.region())
                 .size(machine.size())
                 .labels(machine.labels())

@@ -165,6 +165,7 @@ public final class ClusterBackup {
                         .orElse(true);
         new MachinesWiring(context).managerRules().addFirst(machine);
         String id = client.cluster().restore(state, trial || !ownFolder);
+        apis.recordNodes(Map.of(machine, id));
         takeOverRecords(client, id);
         client.cluster()
                 .findTrial()

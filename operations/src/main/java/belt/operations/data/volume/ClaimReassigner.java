@@ -8,7 +8,6 @@ import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Convergence;
 import belt.operations.workspace.invocation.Invocation;
@@ -65,7 +64,8 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
         }
         List<NodeSummary> nodes = manager.nodes().list();
         NodeSummary target =
-                MachineNodes.find(nodes, reassignment.to())
+                apis.machineNodes(nodes)
+                        .find(reassignment.to())
                         .orElseGet(() -> manager.nodes().require(reassignment.to()));
         if (nodes.stream().filter(NodeSummary::manager).allMatch(NodeSummary::knowsVolumes)) {
             manager.volumes()

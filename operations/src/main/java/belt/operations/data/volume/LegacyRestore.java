@@ -23,7 +23,7 @@ import java.util.Map;
 record LegacyRestore(
         ClusterContext context, BackupJob job, ClaimedVolume volume, NodeSummary target) {
     void run(String snapshot) throws InterruptedException {
-        Machine machine = new AccessWiring(context).selection().one(target.hostname());
+        Machine machine = new AccessWiring(context).apis().requireMachine(target);
         var handover = new VolumeHandover(context, List.of(volume), target);
         try (SshSession session =
                 new AccessWiring(context)

@@ -13,6 +13,7 @@ import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
@@ -34,21 +35,15 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
         List<ClaimSummary> claims = manager.volumes().claims();
         Map<String, NodeVolumes> reports = manager.volumes().reported();
         var jobs = new ArrayList<Fanout.Job<List<RetainedCopy>>>();
-        for (NodeSummary node : manager.nodes().list()) {
+        MachineNodes nodes = apis.machineNodes(manager.nodes().list());
+        for (NodeSummary node : nodes.all()) {
             List<String> reported = reports.getOrDefault(node.id(), NodeVolumes.NONE).retained();
             if (node.state() != NodeState.DOWN) {
                 jobs.add(
                         new Fanout.Job<>(
                                 node.hostname(),
                                 () ->
-                                        apis
-                                                .of(
-                                                        new AccessWiring(context)
-                                                                .selection()
-                                                                .one(node.hostname()))
-                                                .disk()
-                                                .copies()
-                                                .stream()
+                                        apis.of(nodes.requireMachine(node)).disk().copies().stream()
                                                 .map(copy -> of(node, copy, claims))
                                                 .toList()));
             } else if (!reported.isEmpty()) {

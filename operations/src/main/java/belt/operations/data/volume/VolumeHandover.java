@@ -119,8 +119,7 @@ public final class VolumeHandover {
             }
             copies = work.run();
             for (String volume : copies.keySet()) {
-                users.requireNone(
-                        new AccessWiring(context).selection().one(target.hostname()), volume);
+                users.requireNone(apis.requireMachine(target), volume);
             }
             context.interrupts().check();
             claims.renew();
@@ -247,7 +246,7 @@ public final class VolumeHandover {
     }
 
     private void awaitActivation(String volume, VolumeIdentity copy) throws InterruptedException {
-        ClusterClient node = apis.of(new AccessWiring(context).selection().one(target.hostname()));
+        ClusterClient node = apis.of(apis.requireMachine(target));
         new AccessWiring(context)
                 .polling()
                 .require(
@@ -290,7 +289,7 @@ public final class VolumeHandover {
             return;
         }
         try {
-            apis.of(new AccessWiring(context).selection().one(before.hostname()))
+            apis.of(apis.requireMachine(apis.manager().client().nodes().require(before.nodeId())))
                     .disk()
                     .retire(volume.name(), before.identity());
             context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));

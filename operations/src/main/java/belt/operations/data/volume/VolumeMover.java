@@ -54,7 +54,8 @@ public final class VolumeMover {
 
     private NodeSummary requireNode(String name) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
-        return MachineNodes.find(manager.nodes().list(), name)
+        return MachineNodes.of(context.cluster(), manager.nodes().list())
+                .find(name)
                 .orElseGet(() -> manager.nodes().require(name));
     }
 
@@ -65,8 +66,8 @@ public final class VolumeMover {
         if (source.id().equals(target.id())) {
             return;
         }
-        Machine from = new AccessWiring(context).selection().one(source.hostname());
-        Machine to = new AccessWiring(context).selection().one(target.hostname());
+        Machine from = apis.requireMachine(source);
+        Machine to = apis.requireMachine(target);
         SshClient ssh = new AccessWiring(context).ssh().client(List.of(from, to));
         try (SshSession reading = ssh.connect(ClusterSsh.target(from));
                 SshSession writing = ssh.connect(ClusterSsh.target(to))) {

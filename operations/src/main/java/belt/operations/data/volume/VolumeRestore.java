@@ -283,8 +283,7 @@ public final class VolumeRestore {
 
     private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
         try {
-            ClusterClient node =
-                    apis.of(new AccessWiring(context).selection().one(target.hostname()));
+            ClusterClient node = apis.of(apis.requireMachine(target));
             copies.forEach((name, identity) -> node.disk().discard(name, identity));
         } catch (BeltException e) {
             context.out()

@@ -69,7 +69,7 @@ public record VolumeRevert(
 
     public void run(ClusterContext context) throws InterruptedException {
         Apis apis = new AccessWiring(context).apis();
-        ClusterClient target = apis.of(new AccessWiring(context).selection().one(node.hostname()));
+        ClusterClient target = apis.of(apis.requireMachine(node));
         var handover = new VolumeHandover(context, volumes, node);
         if (!handover.supportsIdentities()) {
             throw new BeltException.Refused(

@@ -69,7 +69,7 @@ record VolumeUsers(ClusterContext context, Apis apis) {
         if (!tasks.isEmpty()) {
             return false;
         }
-        Machine machine = new AccessWiring(context).selection().one(node.hostname());
+        Machine machine = apis.requireMachine(node);
         List<ContainerSummary> containers = running(machine, volume.name());
         for (ContainerSummary container : containers) {
             String service = container.serviceId();

@@ -11,6 +11,7 @@ import belt.core.shell.ShellScript;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -85,7 +86,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                         .filter(NodeSummary::leader)
                         .map(NodeSummary::hostname)
                         .collect(Collectors.toSet());
-        Managers.of(nodes)
+        Managers.of(MachineNodes.withoutMachines(nodes))
                 .lossWithout(leader)
                 .ifPresent(loss -> {
                     throw new BeltException.Refused(BenchProblem.TOO_FEW_MANAGERS, loss);
@@ -164,6 +165,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     /// From one node to others of its site; empty where it has no bash, or there are no others.
     private Optional<Measure> connections(List<NodeSummary> nodes) throws InterruptedException {
+        MachineNodes mapping = MachineNodes.of(clusterContext.cluster(), nodes);
         ClusterSites sites = ClusterSites.of(clusterContext.cluster());
         String site =
                 nodes.stream()
@@ -176,10 +178,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                         .filter(machine -> !machine.addresses().isEmpty())
                         .filter(machine -> sites.network(machine).site().equals(site))
                         .filter(machine ->
-                                nodes.stream()
-                                        .anyMatch(node ->
-                                                node.ready()
-                                                        && node.hostname().equals(machine.name())))
+                                mapping.find(machine.name()).filter(NodeSummary::ready).isPresent())
                         .limit(PEERS + 1L)
                         .toList();
         if (machines.size() < 2) {

@@ -40,14 +40,9 @@ record Problems(Board board) {
 
     private void managers(List<Problem> all) {
         List<Node> managers =
-                board.overview().nodes().stream()
-                        .filter(each -> !each.manager().isEmpty())
-                        .toList();
+                board.overview().nodes().stream().filter(each -> each.standing() != null).toList();
         List<String> lost =
-                managers.stream()
-                        .filter(each -> each.manager().equals("unreachable"))
-                        .map(Node::name)
-                        .toList();
+                managers.stream().filter(each -> each.unreachable()).map(Node::name).toList();
         if (!lost.isEmpty()) {
             int spare = (managers.size() - 1) / 2 - lost.size();
             String left =

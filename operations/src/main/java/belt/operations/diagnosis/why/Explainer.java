@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -52,12 +53,17 @@ public final class Explainer {
 
     private static final int MAX_TASKS = 100;
 
+    private final BiFunction<ClusterClient, String, Optional<NodeSummary>> nodeByName;
     private final ClusterClient client;
     private final InstantSource clock;
     private final List<ServiceSummary> services;
     private final NodeIndex nodes;
 
-    public Explainer(ClusterClient client, InstantSource clock) {
+    public Explainer(
+            BiFunction<ClusterClient, String, Optional<NodeSummary>> nodeByName,
+            ClusterClient client,
+            InstantSource clock) {
+        this.nodeByName = nodeByName;
         this.clock = clock;
         this.client = client;
         this.services = client.services().list();
@@ -70,7 +76,7 @@ public final class Explainer {
     public Explanation explain(String name) {
         return findService(name)
                 .map(this::service)
-                .or(() -> nodes.findNamed(name).map(this::node))
+                .or(() -> nodeByName.apply(client, name).map(this::node))
                 .or(() -> findInSlot(name).map(this::task))
                 .or(() -> findRouted(name).map(this::service))
                 .or(() -> groups().findGroup(name, nodes::all))

@@ -1,6 +1,7 @@
 package belt.operations.machines.firewall;
 
 import belt.client.NodeSummary;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.firewall.RuleRecord.Entry;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
@@ -20,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// A cluster's firewall at one provider: the wanted rules, compared with the current ones.
 public final class ClusterFirewall {
@@ -78,7 +78,7 @@ public final class ClusterFirewall {
     }
 
     public Plan plan() throws InterruptedException {
-        Optional<Set<String>> managers = nodes.map(SiteRules::managers);
+        Optional<Set<String>> managers = managerNames();
         FirewallPlan rules = provider.firewall(rules(published.orElse(List.of())));
         if (published.isEmpty()) {
             Set<PortRange> open = open(rules);
@@ -125,15 +125,15 @@ public final class ClusterFirewall {
 
     private void record(boolean pending) {
         new RuleRecord(cluster).save(provider.type().name(), kept(), pending);
-        nodes.map(SiteRules::managers).ifPresent(siteRules::remember);
+        managerNames().ifPresent(siteRules::remember);
     }
 
     /// The rules that belt needs by itself. One that `published` names too is the operator's from now on.
     private List<Entry> kept() {
         String name = provider.type().name();
         List<Entry> before = new RuleRecord(cluster).entries(name);
-        List<NodeSummary> all = nodes.orElse(List.of());
-        Set<String> members = all.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        MachineNodes all = MachineNodes.of(cluster, nodes.orElse(List.of()));
+        Set<String> members = all.byName().keySet();
         var entries = new ArrayList<Entry>();
         for (Purpose purpose : Purpose.values()) {
             List<FirewallRule> rules =
@@ -222,5 +222,9 @@ public final class ClusterFirewall {
         boolean single = range.protocol() == Protocol.TCP && range.first() == range.last();
         return sshPorts().stream().anyMatch(port -> range.covers(Protocol.TCP, port))
                 || (single ? range.first() == ClusterRules.API : ClusterRules.isBelts(range));
+    }
+
+    private Optional<Set<String>> managerNames() {
+        return nodes.map(all -> SiteRules.managers(MachineNodes.of(cluster, all)));
     }
 }

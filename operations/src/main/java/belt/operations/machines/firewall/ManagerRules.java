@@ -3,6 +3,7 @@ package belt.operations.machines.firewall;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -54,7 +55,8 @@ public final class ManagerRules {
         if (keptRules.providers().isEmpty()) {
             return;
         }
-        var names = new HashSet<>(SiteRules.managers(manager.nodes().list()));
+        var names =
+                new HashSet<>(SiteRules.managers(MachineNodes.of(cluster, manager.nodes().list())));
         machines.forEach(machine -> names.add(machine.name()));
         // by their names too: a provider's listing may not show yet what the last call did
         change(machines, (machine, now) -> now || names.contains(machine.name()));

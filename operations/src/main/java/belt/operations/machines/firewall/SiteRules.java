@@ -1,8 +1,8 @@
 package belt.operations.machines.firewall;
 
-import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Role;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.invocation.Reporter;
@@ -39,10 +39,10 @@ public final class SiteRules {
     }
 
     /// The names of the nodes that are managers, are becoming one, or still vote.
-    public static Set<String> managers(List<NodeSummary> nodes) {
-        return nodes.stream()
+    public static Set<String> managers(MachineNodes nodes) {
+        return nodes.all().stream()
                 .filter(node -> node.manager() || node.role() == Role.MANAGER && !node.waits())
-                .map(NodeSummary::hostname)
+                .map(nodes::nameOf)
                 .collect(Collectors.toSet());
     }
 

@@ -3,6 +3,7 @@ package belt.operations.machines.node;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
@@ -105,18 +106,23 @@ public final class ManagerSearch {
     }
 
     /// The leader calls a manager reachable for seconds after it has died: one that was silent just now is not counted on.
-    private static Managers confirmed(
+    private Managers confirmed(
             List<NodeSummary> listed, List<Machine> asked, List<Apis.Reached> answering) {
         var silent = new HashSet<String>();
         asked.forEach(each -> silent.add(each.name()));
         answering.forEach(each -> silent.remove(each.machine().name()));
+        MachineNodes mapping = MachineNodes.of(cluster, listed);
         return Managers.of(
-                listed.stream()
-                        .map(node ->
-                                node.manager() && !node.leader() && silent.contains(node.hostname())
-                                        ? node.asUnreachable()
-                                        : node)
-                        .toList());
+                MachineNodes.of(
+                        cluster,
+                        listed.stream()
+                                .map(node ->
+                                        node.manager()
+                                                        && !node.leader()
+                                                        && silent.contains(mapping.nameOf(node))
+                                                ? node.asUnreachable()
+                                                : node)
+                                .toList()));
     }
 
     private Managers unknown(List<Machine> nodes, List<Apis.Reached> answering) {

@@ -9,6 +9,7 @@ import belt.operations.access.api.SwarmProblem;
 import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.provider.Machine;
+import java.util.Map;
 import java.util.function.Function;
 
 /// Initializes a cluster on its first manager.
@@ -34,6 +35,7 @@ public final class ClusterInit {
         NodeInfo node = client.system().node();
         if (node.manager()) {
             pools.requireSame(client, wanted);
+            apis.recordNodes(Map.of(machine, node.id()));
             return node.id();
         }
         if (node.member()) {
@@ -44,7 +46,10 @@ public final class ClusterInit {
         }
         PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
         managerRules.addFirst(machine);
-        return client.membership()
-                .init("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+        String id =
+                client.membership()
+                        .init("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+        apis.recordNodes(Map.of(machine, id));
+        return id;
     }
 }

@@ -8,6 +8,7 @@ import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,11 +176,7 @@ public final class JoinFinish implements Finish {
         try {
             ClusterClient client = manager();
             lastSeen = client.nodes().list();
-            nodes =
-                    lastSeen.stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            NodeSummary::hostname, each -> each, (a, _) -> a));
+            nodes = MachineNodes.of(cluster, lastSeen).byName();
             waiting =
                     role == JoinRole.WORKER
                             ? Map.of()
@@ -202,6 +200,14 @@ public final class JoinFinish implements Finish {
                         .filter(machine ->
                                 isIn.test(machine.name()) || waiting.containsKey(machine.name()))
                         .toList();
+        var ids = new HashMap<Machine, String>();
+        for (Machine machine : joined) {
+            NodeSummary node = nodes.get(machine.name());
+            if (node != null && (node.ready() || node.waits())) {
+                ids.put(machine, node.id());
+            }
+        }
+        apis.recordNodes(ids);
         log.reached(joined.stream().map(Machine::name).toList(), Stage.JOINED);
         log.reached(joined.stream().map(Machine::name).filter(isIn).toList(), Stage.READY);
         for (Machine machine : joined) {

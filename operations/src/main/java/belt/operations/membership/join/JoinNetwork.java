@@ -2,6 +2,7 @@ package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.node.WireGuardSetup;
@@ -39,10 +40,7 @@ public final class JoinNetwork {
     }
 
     void openFirewalls(
-            ClusterClient manager,
-            List<NodeSummary> nodes,
-            List<Machine> machines,
-            boolean asManager)
+            ClusterClient manager, MachineNodes nodes, List<Machine> machines, boolean asManager)
             throws InterruptedException {
         if (asManager) {
             managerRules.add(machines, manager);

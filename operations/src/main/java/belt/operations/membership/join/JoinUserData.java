@@ -7,6 +7,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.UserDataParts;
@@ -32,10 +33,8 @@ import belt.templates.NodeFileRenderer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prepares machines that join by themselves, before they are requested: managers that serve the node bundles, and the
@@ -177,13 +176,11 @@ public final class JoinUserData {
     /// Copies the bundles to every manager that is a machine on record, so that any of them can serve them.
     private void shelve(List<NodeSummary> nodes, List<NodeBundle> bundles)
             throws InterruptedException {
-        Map<String, Machine> byName =
-                cluster.inventory().machines().stream()
-                        .collect(Collectors.toMap(Machine::name, Function.identity()));
+        MachineNodes mapping = MachineNodes.of(cluster, nodes);
         List<Machine> managers =
                 nodes.stream()
                         .filter(NodeSummary::manager)
-                        .flatMap(node -> Optional.ofNullable(byName.get(node.hostname())).stream())
+                        .flatMap(node -> mapping.findMachine(node).stream())
                         .toList();
         SshClient client = ssh.client(managers);
         Stream<Fanout.Job<Boolean>> jobs =

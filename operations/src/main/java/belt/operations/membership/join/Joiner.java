@@ -21,6 +21,7 @@ import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -82,8 +83,9 @@ public final class Joiner {
         List<NodeSummary> nodes = apis.of(manager).nodes().list();
         SiteSurvey sites = network.prepareSites(nodes, machines, asManager);
         Invitation invitation = invitation(apis.of(manager), nodes, sites, asManager);
-        network.openFirewalls(apis.of(manager), nodes, machines, asManager);
+        network.openFirewalls(apis.of(manager), apis.machineNodes(nodes), machines, asManager);
         var used = new ConcurrentLinkedQueue<UsedRange>();
+        var ids = new ConcurrentHashMap<Machine, String>();
         var jobs = new ArrayList<Fanout.Job<String>>();
         for (Machine machine : machines) {
             jobs.add(
@@ -94,13 +96,21 @@ public final class Joiner {
                                 try (ClusterClient client = apis.of(machine)) {
                                     NodeInfo before = client.system().node();
                                     used.addAll(ClusterPool.seenBy(machine, before));
-                                    return join(
-                                            apis.of(manager), client, machine, before, invitation);
+                                    String result =
+                                            join(
+                                                    apis.of(manager),
+                                                    client,
+                                                    machine,
+                                                    before,
+                                                    invitation);
+                                    ids.put(machine, client.system().node().id());
+                                    return result;
                                 }
                             }));
         }
 
         List<Outcome<String>> outcomes = new Fanout(asManager ? 1 : parallel).run(jobs, arrived);
+        apis.recordNodes(ids);
         clusterPool.warn(apis.of(manager), used);
         return outcomes;
     }

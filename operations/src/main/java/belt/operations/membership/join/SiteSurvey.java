@@ -2,6 +2,7 @@ package belt.operations.membership.join;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
@@ -23,6 +24,7 @@ import java.util.Set;
 
 /// Gathers the sites of a cluster's members and of the machines that are to join, and checks them. Changes nothing.
 public final class SiteSurvey {
+    private final ClusterState cluster;
     private final ClusterProviders providers;
     private final Reporter out;
     private final ClusterSites sites;
@@ -37,6 +39,7 @@ public final class SiteSurvey {
 
     public SiteSurvey(ClusterState cluster, ClusterProviders providers, Reporter out) {
         this.providers = providers;
+        this.cluster = cluster;
         this.out = out;
         this.sites = ClusterSites.of(cluster);
         cluster.inventory().machines().forEach(machine -> recorded.put(machine.name(), machine));
@@ -47,8 +50,9 @@ public final class SiteSurvey {
     /// @param members as {@link belt.client.NodeClient#list} lists them
     public SiteSurvey withMembers(List<NodeSummary> members) {
         nodes = List.copyOf(members);
+        MachineNodes mapping = MachineNodes.of(cluster, members);
         for (NodeSummary node : members) {
-            Machine machine = recorded.get(node.hostname());
+            Machine machine = mapping.findMachine(node).orElse(null);
             if (machine != null) {
                 present.add(new Present(machine, node.manager()));
                 memberSites.add(siteOf(machine));

@@ -8,6 +8,7 @@ import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ public final class MemberRemoval {
     private final Progress progress;
     private final List<NodeSummary> nodes;
 
+    /// Read while the machines are still in the inventory.
+    private final MachineNodes mapping;
+
     /// @param progress shows how far each machine is
     /// @param nodes those of the machines to remove
     public MemberRemoval(
@@ -43,6 +47,7 @@ public final class MemberRemoval {
         this.stop = stop;
         this.progress = progress;
         this.nodes = nodes;
+        this.mapping = apis.machineNodes(nodes);
     }
 
     /// Demotes managers, before anything is removed.
@@ -63,7 +68,7 @@ public final class MemberRemoval {
     public void forget(Collection<Machine> removed) throws InterruptedException {
         Set<String> gone = removed.stream().map(Machine::name).collect(Collectors.toSet());
         List<NodeSummary> left =
-                nodes.stream().filter(node -> gone.contains(node.hostname())).toList();
+                nodes.stream().filter(node -> gone.contains(mapping.nameOf(node))).toList();
         if (left.isEmpty()) {
             return;
         }

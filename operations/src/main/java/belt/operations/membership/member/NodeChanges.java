@@ -8,7 +8,6 @@ import belt.core.Words;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
 import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.OperateProblem;
@@ -74,7 +73,9 @@ public final class NodeChanges {
         settle(
                 "node " + hostname + " is there",
                 () -> {
-                    MachineNodes.find(manager().nodes().list(), hostname).ifPresent(found::set);
+                    apis.machineNodes(manager().nodes().list())
+                            .find(hostname)
+                            .ifPresent(found::set);
                     return found.get() != null;
                 });
         change(found.get(), spec -> spec.withLabels(change.apply(spec.labels())));

@@ -75,9 +75,8 @@ public final class NodeReplacement {
     ///
     /// @param nodes all nodes of the cluster
     /// @param old the name of the node that has left
-    public static boolean isOver(List<NodeSummary> nodes, String old, Machine next) {
-        return nodes.stream()
-                .filter(node -> node.hostname().equals(next.name()))
+    public static boolean isOver(MachineNodes nodes, String old, Machine next) {
+        return nodes.find(next.name()).stream()
                 .map(node -> node.labels())
                 .anyMatch(labels ->
                         old.equals(labels.get(NodeLabels.REPLACES))
@@ -136,8 +135,7 @@ public final class NodeReplacement {
     /// @param old its name
     public void finish(String old, Machine next) throws InterruptedException {
         boolean replaces =
-                nodes.list().stream()
-                        .filter(node -> node.hostname().equals(next.name()))
+                apis.machineNodes(nodes.list()).find(next.name()).stream()
                         .anyMatch(node -> old.equals(node.labels().get(NodeLabels.REPLACES)));
         if (replaces) { // else the old machine may be in another cluster by now
             leave(old);
@@ -163,9 +161,10 @@ public final class NodeReplacement {
         return all;
     }
 
-    private static NodeSummary requireMember(NodeChanges nodes, Machine machine)
+    private NodeSummary requireMember(NodeChanges nodes, Machine machine)
             throws InterruptedException {
-        return MachineNodes.find(nodes.list(), machine.name())
+        return MachineNodes.of(cluster, nodes.list())
+                .find(machine.name())
                 .filter(NodeSummary::ready)
                 .orElseThrow(() ->
                         new BeltException.StillRunning(

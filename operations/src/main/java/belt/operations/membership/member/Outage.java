@@ -39,7 +39,7 @@ public final class Outage {
     /// They come back, but perhaps only after the leader has given their tasks to others.
     public Relocation ofRestart() throws InterruptedException {
         List<List<NodeSummary>> groups =
-                managers.inTurn(managers.nodesOf(machines), NodeSummary::hostname);
+                managers.inTurn(managers.nodesOf(machines), managers::nameOf);
         return forecast(each -> each.inTurn(groups, NodeSummary::availability));
     }
 

@@ -35,8 +35,8 @@ public final class ReplacementChecks {
         boolean begun = next.name().equals(old.labels().get(NodeLabels.REPLACED_BY));
         boolean serves =
                 !begun
-                        && apis.manager().client().nodes().list().stream()
-                                .filter(node -> node.hostname().equals(next.name()) && node.ready())
+                        && apis.findNode(apis.manager().client(), next.name()).stream()
+                                .filter(NodeSummary::ready)
                                 .map(node -> node.labels())
                                 .anyMatch(labels ->
                                         !old.hostname().equals(labels.get(NodeLabels.REPLACES)));

@@ -142,13 +142,12 @@ public final class RecoveryWaiter {
         if (machines.isEmpty()) {
             return;
         }
-        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         try {
             ClusterClient client = apis.manager().client();
-            for (NodeSummary node : MachineNodes.of(client.nodes().list()).values()) {
-                if (names.contains(node.hostname())) {
-                    client.nodes().change(node.id(), edit);
-                }
+            MachineNodes mapping = apis.machineNodes(client.nodes().list());
+            for (Machine machine : machines) {
+                mapping.find(machine.name())
+                        .ifPresent(node -> client.nodes().change(node.id(), edit));
             }
         } catch (BeltException e) {
             out.detail("label " + NodeLabels.RESTARTING + " was not changed: " + e.getMessage());

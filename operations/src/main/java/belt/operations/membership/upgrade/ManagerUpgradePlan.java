@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Role;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -16,7 +17,6 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,10 +103,8 @@ public record ManagerUpgradePlan(
             List<NodeSummary> nodes,
             Optional<String> size)
             throws InterruptedException {
-        var byName = new HashMap<String, NodeSummary>();
-        nodes.stream()
-                .filter(each -> isManager(each))
-                .forEach(each -> byName.put(each.hostname(), each));
+        Map<String, NodeSummary> byName = MachineNodes.of(clusterContext.cluster(), nodes).byName();
+        byName.values().removeIf(each -> !isManager(each));
         List<Machine> machines =
                 chosen.isEmpty()
                         ? clusterContext.cluster().inventory().machines().stream()
@@ -177,7 +175,7 @@ public record ManagerUpgradePlan(
     /// Each manager leaves the quorum while it is upgraded: the others have to decide without it.
     private static @Nullable Loss loss(
             ClusterContext clusterContext, List<Machine> machines, List<NodeSummary> nodes) {
-        var managers = Managers.of(nodes);
+        var managers = Managers.of(MachineNodes.of(clusterContext.cluster(), nodes));
         for (Machine machine : machines) {
             Optional<String> loss = managers.lossAfter(Set.of(machine.name()));
             if (loss.isPresent()) {

@@ -6,6 +6,7 @@ import belt.core.Deadline;
 import belt.model.Role;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.MembershipWiring;
@@ -46,7 +47,9 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     /// The state of the managers may have changed since the plan was made.
     Step requireQuorumWithout(NodeSummary manager) {
         return _ -> {
-            var loss = Managers.of(nodes().list()).lossAfter(Set.of(manager.hostname()));
+            Managers managers =
+                    Managers.of(MachineNodes.of(clusterContext.cluster(), nodes().list()));
+            var loss = managers.lossAfter(Set.of(managers.nameOf(manager)));
             if (loss.isPresent()) {
                 throw new BeltException.Refused(
                                 UpgradeProblem.QUORUM,

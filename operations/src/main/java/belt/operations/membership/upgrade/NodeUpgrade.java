@@ -5,6 +5,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.MembershipWiring;
@@ -39,7 +40,10 @@ public record NodeUpgrade(
         progress.expect(plan.steps().size());
         return new MembershipWiring(clusterContext)
                 .rollingOperation(progress)
-                .run(plan.batches(nodes, batch), Step::machine, this::steps);
+                .run(
+                        plan.batches(MachineNodes.of(clusterContext.cluster(), nodes), batch),
+                        Step::machine,
+                        this::steps);
     }
 
     private List<RollingOperation.Step> steps(List<Step> planned) {

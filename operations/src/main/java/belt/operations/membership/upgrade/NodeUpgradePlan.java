@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Forecast;
@@ -164,8 +165,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             List<NodeSummary> nodes,
             Scope scope)
             throws InterruptedException {
-        var byName = new HashMap<String, NodeSummary>();
-        nodes.forEach(each -> byName.merge(each.hostname(), each, (a, b) -> a.ready() ? a : b));
+        Map<String, NodeSummary> byName = MachineNodes.of(clusterContext.cluster(), nodes).byName();
         Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
         List<Machine> asked =
                 machines.stream()
@@ -236,7 +236,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     }
 
     /// Workers whose tasks continue together, then the others in batches, then managers sequentially, the leader last.
-    List<List<Step>> batches(List<NodeSummary> nodes, int size) {
+    List<List<Step>> batches(MachineNodes nodes, int size) {
         var batches = new ArrayList<List<Step>>();
         for (List<Step> group : Managers.of(nodes).inTurn(steps, step -> step.machine().name())) {
             List<Step> calm = group.stream().filter(step -> !step.interrupts()).toList();
@@ -262,7 +262,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             return Relocation.NONE;
         }
         List<List<NodeSummary>> groups =
-                batches(nodes, size).stream()
+                batches(MachineNodes.of(clusterContext.cluster(), nodes), size).stream()
                         .map(batch ->
                                 batch.stream().filter(Step::interrupts).map(Step::node).toList())
                         .toList();

@@ -1,14 +1,13 @@
 package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Decides which nodes an upgrade changes, and in which way. Changes nothing.
 ///
@@ -76,11 +75,9 @@ public record UpgradePlanner(
     }
 
     private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {
-        Set<String> names =
-                nodes.stream()
-                        .filter(wanted)
-                        .map(NodeSummary::hostname)
-                        .collect(Collectors.toSet());
-        return machines.stream().filter(machine -> names.contains(machine.name())).toList();
+        MachineNodes mapping = MachineNodes.of(clusterContext.cluster(), nodes);
+        return machines.stream()
+                .filter(machine -> mapping.find(machine.name()).filter(wanted).isPresent())
+                .toList();
     }
 }

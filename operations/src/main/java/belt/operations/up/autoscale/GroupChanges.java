@@ -12,7 +12,6 @@ import belt.model.NodeSpec;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
@@ -115,7 +114,7 @@ final class GroupChanges {
 
     private List<NodeSummary> nodes(List<String> names) throws InterruptedException {
         Map<String, NodeSummary> all =
-                MachineNodes.of(new MembershipWiring(context).nodeChanges().list());
+                apis.machineNodes(new MembershipWiring(context).nodeChanges().list()).byName();
         return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
     }
 

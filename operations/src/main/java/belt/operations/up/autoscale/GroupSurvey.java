@@ -96,7 +96,7 @@ final class GroupSurvey {
             throws InterruptedException {
         Instant now = context.environment().clock().instant();
         List<NodeSummary> all = manager.nodes().list();
-        Map<String, NodeSummary> nodes = MachineNodes.of(all);
+        Map<String, NodeSummary> nodes = MachineNodes.of(context.cluster(), all).byName();
         keptDead = Set.copyOf(status.keptDead());
         List<NodeSummary> down =
                 nodes.values().stream()

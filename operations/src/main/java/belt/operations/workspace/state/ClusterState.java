@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public record ClusterState(Path folder, Access access) {
     private static final String CONFIG = "config.yml";
     private static final String OTHER_CONFIG = "config.yaml";
-    private static final String NODES = "became-nodes";
+
     private static final String FAILED = "last-failed";
     private static final String MADE_BY_UP = "made-by-up";
     private static final String SHARED = "shared";
@@ -234,12 +234,12 @@ public record ClusterState(Path folder, Access access) {
 
     /// Records that a machine became a node.
     public void nowNode(Machine machine) {
-        write(NODES, read(NODES).orElse("") + machine.id() + "\n");
+        write(NodeIds.FILE, read(NodeIds.FILE).orElse("") + machine.id() + "\n");
     }
 
     /// Whether {@link #nowNode} recorded it.
     public boolean becameNode(Machine machine) {
-        return read(NODES).stream().flatMap(String::lines).anyMatch(machine.id()::equals);
+        return read(NodeIds.FILE).stream().flatMap(String::lines).anyMatch(machine.id()::equals);
     }
 
     /// The machines on which the last command that worked on several failed.

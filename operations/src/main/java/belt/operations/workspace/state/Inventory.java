@@ -246,6 +246,13 @@ public final class Inventory {
 
     /// Takes machines out by name.
     public void remove(Collection<String> names) {
-        save(machines().stream().filter(machine -> !names.contains(machine.name())).toList());
+        List<Machine> kept =
+                machines().stream().filter(machine -> !names.contains(machine.name())).toList();
+        save(kept);
+        nodeIds().retain(kept);
+    }
+
+    public NodeIds nodeIds() {
+        return new NodeIds(file.resolveSibling(NodeIds.FILE), access);
     }
 }

@@ -3,6 +3,7 @@ package belt.operations.workspace.state;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.TextFile;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -62,6 +63,22 @@ final class StateFiles {
         access.require("write " + file);
         try {
             AtomicFile.of(file).withMode(mode).ofManyWriters().ownedAsItsFolder().write(bytes);
+        } catch (IOException e) {
+            throw failed("cannot write", file, e);
+        }
+    }
+
+    /// Appends to a file, starting on a new line even if an earlier write was cut short.
+    static void appendLines(Access access, Path file, String lines) {
+        access.require("write " + file);
+        Optional<String> before = read(file);
+        if (before.isEmpty()) {
+            write(access, file, lines, PLAIN_FILE);
+            return;
+        }
+        boolean complete = before.get().isEmpty() || before.get().endsWith("\n");
+        try (var out = new FileOutputStream(file.toFile(), true)) {
+            out.write((complete ? lines : "\n" + lines).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw failed("cannot write", file, e);
         }

@@ -90,7 +90,7 @@ public class ManagersTest {
     }
 
     public static Managers managers(NodeSummary... nodes) {
-        return Managers.of(List.of(nodes));
+        return Managers.of(MachineNodes.withoutMachines(List.of(nodes)));
     }
 
     public static NodeSummary worker(String name) {

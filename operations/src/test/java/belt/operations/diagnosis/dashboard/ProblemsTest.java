@@ -6,8 +6,13 @@ import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
+import belt.client.NodeSummary;
+import belt.model.Availability;
+import belt.model.NodeState;
+import belt.model.Reachability;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,7 +22,21 @@ class ProblemsTest {
 
     private static Node node(String name, String state, String manager) {
         String message = state.equals("down") ? "heartbeat failure" : "";
-        return new Node(name, name, state, message, "active", manager, 0, Map.of());
+        return new Node(
+                name,
+                name,
+                NodeState.valueOf(state.toUpperCase(Locale.ROOT)),
+                message,
+                Availability.ACTIVE,
+                manager.isEmpty()
+                        ? null
+                        : new NodeSummary.Standing(
+                                manager.equals("leader"),
+                                manager.equals("unreachable")
+                                        ? Reachability.UNREACHABLE
+                                        : Reachability.REACHABLE),
+                0,
+                Map.of());
     }
 
     private static Service web(long running, String update, @Nullable Trouble trouble) {
