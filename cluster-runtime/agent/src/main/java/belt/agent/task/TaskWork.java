@@ -3,6 +3,7 @@ package belt.agent.task;
 import belt.api.TaskMessage.AssignedTask;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.TaskId;
 import belt.model.TaskVolume;
 import java.util.List;
@@ -51,6 +52,6 @@ public record TaskWork(
 
     /// The named volumes that it mounts or claims.
     public List<TaskVolume> volumes() {
-        return TaskVolume.of(spec, task.slot());
+        return new ServiceVolumes(spec).inSlot(task.slot());
     }
 }

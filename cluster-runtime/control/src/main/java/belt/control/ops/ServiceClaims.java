@@ -1,5 +1,7 @@
 package belt.control.ops;
 
+import belt.model.SingleWriterRule;
+
 import belt.control.problem.ControlProblem;
 import belt.control.volume.VolumeLocations;
 import belt.core.BeltException;
@@ -8,6 +10,7 @@ import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.scale.Autoscale;
 import belt.store.Action;
@@ -55,7 +58,7 @@ final class ServiceClaims {
 
     /// Releases the volumes that a service still mounts but no longer lists, unless another service lists them. A volume that is no longer
     /// mounted keeps its claim, as it does when the service is removed.
-    static List<Action> released(View view, Service service) {
+    static List<Action.RemoveClaim> released(View view, Service service) {
         ServiceSpec before = view.service(service.id()).map(Service::spec).orElse(null);
         if (before == null || !before.hasClaims()) {
             return List.of();
@@ -65,58 +68,33 @@ final class ServiceClaims {
                 .filter(claim ->
                         lists(before, claim.volume())
                                 && !lists(service.spec(), claim.volume())
-                                && TaskVolume.isMounted(service.spec(), claim.volume()))
+                                && new ServiceVolumes(service.spec()).follows(claim.volume()))
                 .filter(claim ->
                         view.services().stream()
                                 .noneMatch(other ->
                                         !other.id().equals(service.id())
                                                 && lists(other.spec(), claim.volume())))
-                .<Action>map(
+                .map(
                         claim -> new Action.RemoveClaim(claim.volume(), claim.meta().version()))
                 .toList();
     }
 
-    /// A claim keeps all replicas on one node, so scaling a database would run two servers on the same files. Services from before default
-    /// claims may scale as they always could, and so may those that already share the volume with another writer.
-    ///
-    /// @throws BeltException.Conflict if the only writer of a claimed volume is to get more replicas
-    static void requireSingleWriter(View view, Service before, ServiceSpec spec) {
-        ServiceSpec lastRun =
-                before.spec().replicas() == 0 && before.previousSpec() != null
-                        ? before.previousSpec()
-                        : before.spec();
-        if (!spec.labels().containsKey(ClaimLabel.STACK_MARK)
-                || maxReplicas(spec) <= 1
-                || maxReplicas(lastRun) > 1) {
-            return;
-        }
-        for (TaskVolume volume : TaskVolume.of(spec, 1)) {
-            if (volume.requestsClaim()
-                    && volume.isExclusive()
-                    && TaskVolume.of(spec, 2).contains(volume)
-                    && view.services().stream()
-                            .noneMatch(other ->
-                                    !other.id().equals(before.id())
-                                            && writes(other.spec(), volume.name()))) {
-                throw new BeltException.Conflict(
-                        ControlProblem.SEVERAL_WRITERS,
-                        "several replicas of %s would write volume %s at the same time, which corrupts a database; if they may share it, add the label %s=%2$s"
-                                .formatted(spec.name(), volume.name(), ClaimLabel.OVERLAP));
-            }
-        }
-    }
+    /// Applies the {@link SingleWriterRule}. A stack is deployed one service at a time, so only its plan can tell whether a service that newly
+/// mounts a volume will be its only writer.
+///
+/// @param released the claims that end with this change
+/// @throws BeltException.Conflict if a claimed volume would get several writers
+static void requireSingleWriter(View view, Service service, List<Action.RemoveClaim> released) {
+var wanted = new ServiceVolumes(service.spec());
+var rule = new SingleWriterRule(wanted,
+view.service(service.id()).map(before -> SingleWriterRule.lastRun(before.spec(), before.previousSpec())).orElse(null),
+() -> view.services().stream().map(other -> new ServiceVolumes(other.spec())),
+volume -> view.claim(volume).isPresent() && released.stream().noneMatch(claim -> claim.volume().equals(volume)));
+Optional<String> volume = wanted.claimsByDefault() ? rule.findScaledUp() : rule.findViolation();
+if (volume.isPresent()) { throw new BeltException.Conflict(ControlProblem.SEVERAL_WRITERS,
+rule.describe(volume.get()) + "; if they may share it, add the label " + rule.overlapLabel(volume.get())); } }
 
-    private static long maxReplicas(ServiceSpec spec) {
-        return spec.autoscale().map(Autoscale::max).orElse(spec.replicas());
-    }
-
-    private static boolean writes(ServiceSpec spec, String volume) {
-        return !spec.mode().isJob()
-                && TaskVolume.of(spec, 1).stream()
-                        .anyMatch(each -> each.writable() && each.name().equals(volume));
-    }
-
-    private static boolean lists(ServiceSpec spec, String volume) {
-        return spec.hasClaims() && ClaimLabel.names(spec.labels(), spec.name(), volume);
+private static boolean lists(ServiceSpec spec, String volume) {
+        return new ServiceVolumes(spec).lists(volume);
     }
 }

@@ -11,6 +11,7 @@ import belt.model.Node;
 import belt.model.RestartPolicy;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,7 +122,7 @@ public final class RestartSupervisor {
         boolean due = !now.isBefore(start.at());
         boolean timedOut =
                 !now.isBefore(start.giveUp())
-                        && TaskVolume.of(slots.service().spec(), slot.key().number()).stream()
+                        && new ServiceVolumes(slots.service().spec()).inSlot(slot.key().number()).stream()
                                 .noneMatch(TaskVolume::isExclusive);
         if (due && (timedOut || !oldOnesLeft(slots, slot))) {
             decisions.desire(slots, task.get(), TaskState.RUNNING);

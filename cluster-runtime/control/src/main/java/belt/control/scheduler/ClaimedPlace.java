@@ -3,6 +3,7 @@ package belt.control.scheduler;
 import belt.control.volume.VolumeLocations;
 import belt.model.Node;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.store.View;
@@ -18,7 +19,7 @@ import java.util.Optional;
 record ClaimedPlace(List<String> volumes, List<VolumeClaim> claims, String obstacle) {
     static ClaimedPlace of(View view, ServiceSpec spec, long slot) {
         List<String> volumes =
-                TaskVolume.of(spec, slot).stream()
+                new ServiceVolumes(spec).inSlot(slot).stream()
                         .filter(each -> each.requestsClaim() || view.claim(each.name()).isPresent())
                         .map(TaskVolume::name)
                         .toList();

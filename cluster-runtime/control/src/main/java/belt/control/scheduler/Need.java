@@ -15,9 +15,9 @@ import belt.model.PublishMode;
 import belt.model.Resources;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
-import belt.model.TaskVolume;
 import belt.store.SpecNetworks;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +99,7 @@ final class Need {
                                 encrypted,
                                 ContainerFeatures.CURRENT.requiredBy(task.container())));
         networked = SpecNetworks.usesCluster(spec) || SpecNetworks.usesIngress(spec);
-        withVolumes = TaskVolume.anyIn(spec) ? spec : null;
+        withVolumes = new ServiceVolumes(spec).isClaimable() ? spec : null;
         this.counts = counts;
     }
 

@@ -9,7 +9,7 @@ import belt.model.NodeFit;
 import belt.model.NodeFit.Obstacle;
 import belt.model.NodeState;
 import belt.model.Service;
-import belt.model.TaskVolume;
+import belt.model.ServiceVolumes;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Instant;
@@ -48,7 +48,7 @@ public final class PlacementReport {
             List<ClaimedPlace> places =
                     view.tasksOf(service.id()).stream()
                             .filter(task -> task.number() == 0)
-                            .limit(TaskVolume.anyIn(service.spec()) ? Long.MAX_VALUE : 1)
+                            .limit(new ServiceVolumes(service.spec()).isClaimable() ? Long.MAX_VALUE : 1)
                             .map(task -> ClaimedPlace.of(view, service.spec(), task.slot()))
                             .toList();
             table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));

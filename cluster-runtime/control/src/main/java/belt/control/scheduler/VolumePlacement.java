@@ -10,6 +10,7 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.store.View;
@@ -102,7 +103,7 @@ final class VolumePlacement {
                         .map(Service::spec)
                         .filter(other ->
                                 volumes.stream()
-                                        .anyMatch(volume -> TaskVolume.isMounted(other, volume)))
+                                        .anyMatch(volume -> new ServiceVolumes(other).follows(volume)))
                         .toList();
         List<Constraint> constraints =
                 sharing.stream()
@@ -112,7 +113,7 @@ final class VolumePlacement {
                         .toList();
         Set<NodeId> claimed =
                 sharing.stream()
-                        .flatMap(other -> TaskVolume.of(other, 1).stream())
+                        .flatMap(other -> new ServiceVolumes(other).inSlot(1).stream())
                         .flatMap(each -> view.claim(each.name()).stream())
                         .map(VolumeClaim::node)
                         .collect(Collectors.toSet());
@@ -145,7 +146,7 @@ final class VolumePlacement {
     /// Swarm. A single replica also waits for capacity there; one of several does so only while its predecessor stops.
     private Decision withoutClaims(View view, Task task) {
         List<String> data =
-                TaskVolume.of(spec, task.slot()).stream()
+                new ServiceVolumes(spec).inSlot(task.slot()).stream()
                         .filter(each -> each.local() && !each.requestsClaim())
                         .map(TaskVolume::name)
                         .toList();

@@ -12,6 +12,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskRuntime;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.store.Store;
 import java.util.Collection;
@@ -143,8 +144,8 @@ public final class OrchestratorState {
 
     /// Whether the task of a slot writes to a claimed volume that it must not share with its replacement.
     public boolean hasExclusiveClaim(Service service, long slot) {
-        return TaskVolume.anyIn(service.spec())
-                && TaskVolume.of(service.spec(), slot).stream()
+        return new ServiceVolumes(service.spec()).isClaimable()
+                && new ServiceVolumes(service.spec()).inSlot(slot).stream()
                         .filter(TaskVolume::isExclusive)
                         .anyMatch(each ->
                                 each.requestsClaim()

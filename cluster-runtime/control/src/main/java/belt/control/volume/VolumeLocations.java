@@ -8,6 +8,7 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
@@ -57,7 +58,7 @@ public final class VolumeLocations {
     /// The placed tasks, ended or not, that use a volume on their node's disk.
     public static List<Task> users(View view, String volume) {
         return view.services().stream()
-                .filter(service -> TaskVolume.isMounted(service.spec(), volume))
+                .filter(service -> new ServiceVolumes(service.spec()).follows(volume))
                 .flatMap(service -> {
                     boolean perSlot =
                             service.spec().task().container().mounts().stream()
@@ -82,7 +83,7 @@ public final class VolumeLocations {
     /// The volumes in the spec from which a task was created.
     public static List<TaskVolume> volumesOf(View view, Task task) {
         return view.spec(task.serviceId(), task.specVersion())
-                .map(spec -> TaskVolume.of(spec, task.slot()))
+                .map(spec -> new ServiceVolumes(spec).inSlot(task.slot()))
                 .orElse(List.of());
     }
 

@@ -7,6 +7,7 @@ import belt.control.volume.VolumeReports;
 import belt.core.BeltException;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
@@ -101,7 +102,7 @@ final class SimulatedAgent {
                 || running.values().stream().anyMatch(each -> each.service().equals(spec.name()))) {
             return;
         }
-        List<TaskVolume> volumes = TaskVolume.of(spec, task.slot());
+        List<TaskVolume> volumes = new ServiceVolumes(spec).inSlot(task.slot());
         List<String> names = volumes.stream().map(TaskVolume::name).toList();
         try {
             reconciler.reconcile().verify(volumes);
