@@ -199,7 +199,7 @@ class DefaultClaimsTest {
         deploy(0, DB.formatted(""), "");
         belt(10, "service scale --plan shop_db=2");
         belt(0, "service scale -d shop_db=0");
-        belt(6, "service scale -d shop_db=2");
+        belt(10, "service scale -d shop_db=2");
         assertThat(run.err).contains("several replicas of shop_db");
         deploy(0, DB.formatted("x-belt: {overlap: true}"), "");
         belt(0, "service scale -d shop_db=2");

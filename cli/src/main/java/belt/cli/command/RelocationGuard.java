@@ -1,7 +1,7 @@
 package belt.cli.command;
 
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.data.volume.ClaimReassigner;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
@@ -87,7 +87,8 @@ public record RelocationGuard(Call call, Relocation relocation) {
 
     /// @param node selects the nodes that lose their claims, by name
     public void reassignClaims(Predicate<String> node) throws InterruptedException {
-        new ClaimReassigner(call.invocation(), call.apis())
+        new ApplicationsWiring(call.invocation())
+                .claimReassigner()
                 .run(
                         relocation.reassignments().stream()
                                 .filter(each -> node.test(each.from().hostname()))

@@ -26,7 +26,7 @@ public record NetworkSummary(
         labels = Map.copyOf(labels);
     }
 
-    static NetworkSummary of(JsonObject network) {
+    public static NetworkSummary of(JsonObject network) {
         return new NetworkSummary(
                 network.text("Id"),
                 network.text("Name"),

@@ -62,7 +62,7 @@ public record SharedFile(
         labels = Map.copyOf(labels);
     }
 
-    static SharedFile of(Kind kind, JsonObject file) {
+    public static SharedFile of(Kind kind, JsonObject file) {
         return new SharedFile(
                 kind,
                 file.text("ID"),

@@ -43,7 +43,10 @@ public final class ClaimLabel {
     }
 
     /// A name with the service's name filled in. The slot remains a template, in a single spelling.
-    public static String forService(String written, String service) { if (!written.contains("{{")) { return written; }
+    public static String forService(String written, String service) {
+        if (!written.contains("{{")) {
+            return written;
+        }
         return SLOT.matcher(SERVICE.matcher(written).replaceAll(Matcher.quoteReplacement(service)))
                 .replaceAll("{{.Task.Slot}}");
     }

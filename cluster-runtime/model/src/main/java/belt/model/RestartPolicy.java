@@ -24,4 +24,9 @@ public record RestartPolicy(
     public Duration delayOrDefault() {
         return delay == null ? Duration.ofSeconds(5) : delay;
     }
+
+    /// Whether a task that has ended is never replaced.
+    public boolean isNever() {
+        return condition == RestartCondition.NONE;
+    }
 }

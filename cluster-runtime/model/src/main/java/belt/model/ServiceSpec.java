@@ -191,6 +191,10 @@ public record ServiceSpec(
         return new Autoscale.Grant(task.reservations().memoryBytes(), task.limits().memoryBytes());
     }
 
+    public boolean replicated() {
+        return mode instanceof ServiceMode.Replicated;
+    }
+
     /// 0 unless it is replicated.
     public long replicas() {
         return mode instanceof ServiceMode.Replicated(long replicas) ? replicas : 0;

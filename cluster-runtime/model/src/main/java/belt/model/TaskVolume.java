@@ -1,12 +1,5 @@
 package belt.model;
 
-import belt.core.ClaimLabel;
-import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// How a task uses a named volume.
 ///
 /// @param name with its templates expanded

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDefaults {
     private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
     private static final Duration RESTART_DELAY = RestartPolicy.DEFAULT.delayOrDefault();
-    private static final Duration MONITOR = Duration.ofSeconds(5);
+
+    /// How long a new task is watched for failure.
+    public static final Duration MONITOR = Duration.ofSeconds(5);
 
     private ServiceDefaults() {}
 

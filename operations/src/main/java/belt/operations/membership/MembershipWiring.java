@@ -5,7 +5,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
-import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachinePower;
@@ -138,7 +138,7 @@ public final class MembershipWiring {
                         context.out(),
                         context.interrupts(),
                         context.limits().timeout()),
-                new ClaimReassigner(ClusterContext.lazy(context, context.cluster()), access.apis()),
+                new ApplicationsWiring(context).claimReassigner(),
                 access.polling(),
                 context.prompt(),
                 context.out());

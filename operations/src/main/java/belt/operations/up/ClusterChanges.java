@@ -2,7 +2,6 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -24,26 +23,23 @@ public final class ClusterChanges {
         ClusterClient manager = manager();
         if (manager.services().find(wanted.name()).isEmpty()) {
             manager.services()
-                    .create(ResourceKind.withFileIds(manager, ServiceMarks.marked(wanted).json()));
+                    .create(ResourceKind.withFileIds(manager, ServiceMarks.marked(wanted)));
         }
     }
 
     void updateService(String id, ClusterFile.Service wanted) throws InterruptedException {
         ClusterClient manager = manager();
         manager.services()
-                .change(
+                .changeTyped(
                         id,
                         spec ->
                                 ResourceKind.withFileIds(
-                                        manager,
-                                        ServiceMarks.merged(new ServiceDocument(spec), wanted)
-                                                .spec()
-                                                .json()));
+                                        manager, ServiceMarks.merged(spec, wanted).spec()));
     }
 
     /// @param ports as {@link PublishedPort#key} writes them
     void releasePorts(String id, List<String> ports) throws InterruptedException {
-        manager().services().change(id, spec -> PortOwners.without(spec, ports));
+        manager().services().changeTyped(id, spec -> PortOwners.without(spec, ports));
     }
 
     void removeService(String id) throws InterruptedException {

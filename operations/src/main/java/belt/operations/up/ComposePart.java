@@ -1,31 +1,28 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.ServiceSpec;
 import belt.model.route.Route;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
-import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.stack.ClaimPlan;
-import belt.operations.applications.stack.FileVersions;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.RegistryLogins;
-import belt.operations.applications.stack.StackBuilds;
+import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.data.volume.BackupJob;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.HelloSource;
-import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.file.FileProblem;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,26 +38,19 @@ import java.util.stream.Stream;
 /// The application that a cluster's file describes in compose files beside its own services: a stack of the cluster.
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
-    private final Invocation invocation;
     private final ClusterFile file;
     private final Optional<StackSpec> spec;
-    private final Optional<StackBuilds> builds;
-
+    private final StackPlanner planner;
     private final Map<String, Secret> logins;
 
-    /// The stack is planned several times, and each warning is printed once.
-    private final Set<String> warned = new HashSet<>();
-
     private ComposePart(
-            Invocation invocation,
             ClusterFile file,
             Optional<StackSpec> spec,
-            Optional<StackBuilds> builds,
+            StackPlanner planner,
             Map<String, Secret> logins) {
-        this.builds = builds;
-        this.invocation = invocation;
         this.file = file;
         this.spec = spec;
+        this.planner = planner;
         this.logins = Map.copyOf(logins);
     }
 
@@ -68,34 +58,43 @@ public final class ComposePart {
     ///
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
-    public static ComposePart of(Invocation invocation, ClusterFile file, boolean registryAuth)
+    public static ComposePart of(
+            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
-        if (file.compose().isEmpty()) {
-            return new ComposePart(invocation, file, Optional.empty(), Optional.empty(), Map.of());
-        }
-        Compose compose =
-                ComposeReader.read(
-                        file.compose(),
-                        invocation.environment().directory(),
-                        invocation.environment());
-        compose.notices().forEach(invocation.out()::warn);
-        String name = compose.name().isEmpty() ? file.name() : compose.name();
-        var builds = new StackBuilds(invocation, name, compose);
-        StackSpec spec = StackSpec.of(name, builds.compose(), invocation.environment());
+        Optional<StackSpec> spec =
+                file.compose().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(read(environment, out, file));
+        Map<String, Secret> logins =
+                registryAuth && spec.isPresent()
+                        ? RegistryLogins.of(environment, spec.get())
+                        : Map.of();
+        return new ComposePart(file, spec, new StackPlanner(out, new Images(out, logins)), logins);
+    }
+
+    private static StackSpec read(Environment environment, Reporter out, ClusterFile file) {
+        Compose compose = ComposeReader.read(file.compose(), environment.directory(), environment);
+        compose.notices().forEach(out::warn);
+        StackSpec spec =
+                ProjectConverter.convert(
+                        compose.name().isEmpty() ? file.name() : compose.name(),
+                        compose,
+                        environment);
+        StackChecks.validate(spec);
         refuseSharedPorts(file, spec);
-        spec.volumeNotices().forEach(invocation.out()::warn);
-        return new ComposePart(
-                invocation,
-                file,
-                Optional.of(spec),
-                Optional.of(builds),
-                registryAuth ? RegistryLogins.of(invocation.environment(), spec) : Map.of());
+        spec.source().notices().forEach(out::warn);
+        return spec;
+    }
+
+    /// The credentials with which nodes pull the stack's images.
+    Map<String, Secret> logins() {
+        return logins;
     }
 
     private static void refuseSharedPorts(ClusterFile file, StackSpec spec) {
         var taken = new HashMap<String, ClusterFile.Service>();
         for (ClusterFile.Service service : file.services()) {
-            ports(service).forEach(port -> taken.put(port, service));
+            StackChecks.ports(service.wanted()).forEach(port -> taken.put(port, service));
         }
         spec.ports()
                 .forEach((port, name) -> {
@@ -115,22 +114,14 @@ public final class ComposePart {
                 });
     }
 
-    /// Those of the routing mesh, `8080/tcp`.
-    private static List<String> ports(ClusterFile.Service service) {
-        return service.wanted().ports().stream()
-                .filter(PublishedPort::everywhere)
-                .map(PublishedPort::key)
-                .toList();
-    }
-
     /// The Debian packages that nodes install for routes and backups.
     public List<String> nodePackages() {
         var packages = new TreeSet<String>();
-        for (JsonObject service : spec.map(stack -> stack.services().values()).orElse(List.of())) {
-            if (!Route.find(service.textMap("Labels")).isEmpty()) {
+        for (ServiceSpec service : spec.map(stack -> stack.services().values()).orElse(List.of())) {
+            if (!Route.find(service.labels()).isEmpty()) {
                 packages.add("haproxy");
             }
-            if (service.textMap("Labels").containsKey(BackupJob.LABEL)) {
+            if (BackupSpecs.findVolume(service).isPresent()) {
                 packages.add("restic");
             }
         }
@@ -142,7 +133,7 @@ public final class ComposePart {
         return Stream.of(
                         file.services().stream().map(service -> service.wanted().image()),
                         spec.stream().flatMap(stack -> stack.images().stream()),
-                        builds.stream().flatMap(StackBuilds::bases))
+                        spec.stream().flatMap(StackSpec::baseImages))
                 .flatMap(images -> images)
                 .anyMatch(HelloSource::makes);
     }
@@ -163,25 +154,27 @@ public final class ComposePart {
     /// The TCP ports at which each service shall answer on every node. Jobs are left out.
     public Map<String, List<Integer>> published() {
         var published = new LinkedHashMap<String, List<Integer>>();
-        for (ClusterFile.Service service : file.services()) {
-            ServiceDocument wanted = service.wanted();
-            boolean tasks = wanted.global() || wanted.replicas() > 0;
-            published.put(
-                    service.name(),
-                    wanted.ports().stream()
-                            .filter(port -> tasks && port.everywhere())
-                            .filter(port -> port.protocol().equals("tcp"))
-                            .map(PublishedPort::published)
-                            .toList());
-        }
-        spec.ifPresent(stack -> published.putAll(stack.published()));
+        Stream.concat(
+                        file.services().stream().map(ClusterFile.Service::wanted),
+                        spec.stream().flatMap(stack -> stack.services().values().stream()))
+                .filter(service -> !service.job())
+                .forEach(service ->
+                        published.put(
+                                service.name(),
+                                PublishedPort.in(service).stream()
+                                        .filter(_ -> service.global() || service.replicas() > 0)
+                                        .filter(port ->
+                                                port.everywhere() && port.protocol().equals("tcp"))
+                                        .map(PublishedPort::published)
+                                        .toList()));
         return published;
     }
 
     /// The ports that the files publish for everybody, by their service.
     Map<String, List<PublishedPort>> publicPorts() {
         var ports = new LinkedHashMap<String, List<PublishedPort>>();
-        file.services().forEach(service -> ports.put(service.name(), service.wanted().ports()));
+        file.services()
+                .forEach(service -> ports.put(service.name(), PublishedPort.in(service.wanted())));
         spec.ifPresent(stack -> ports.putAll(stack.publicPorts()));
         return ports;
     }
@@ -207,20 +200,13 @@ public final class ComposePart {
     }
 
     /// What the files come to, whatever the cluster has.
-    public List<JsonObject> specs() {
-        return planNew().stream().flatMap(plan -> plan.specs().stream()).toList();
+    public List<String> inputs() {
+        return planNew().stream().flatMap(plan -> plan.inputs().stream()).toList();
     }
 
     /// The steps in a cluster that does not exist yet.
     public List<StackPlan> planNew() {
-        return spec
-                .map(stack -> {
-                    ClaimPlan claims = claims(stack, VolumeState.EMPTY);
-                    return builds.orElseThrow()
-                            .before(claims.addTo(StackPlan.ofNew(claims.applyTo(stack))), stack);
-                })
-                .stream()
-                .toList();
+        return spec.stream().map(stack -> planner.planNew(stack, FileClaims.nodes(file))).toList();
     }
 
     /// What differs between the files and the cluster. Changes nothing.
@@ -242,78 +228,30 @@ public final class ComposePart {
         String name = spec.map(StackSpec::name).orElse("");
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
         if (spec.isPresent()) {
-            ClaimPlan claims =
-                    claims(
-                            spec.get(),
-                            VolumeState.read(
-                                    manager, live.services(), spec.get().services().values()));
-            StackSpec resolved =
-                    new Images(invocation, manager, logins)
-                            .resolve(
-                                    FileVersions.resolve(
-                                            claims.applyTo(spec.get()),
-                                            live,
-                                            manager.files()::hasContent),
-                                    live,
-                                    Images.Resolve.CHANGED);
-            StackSpec pinned = builds.orElseThrow().resolve(resolved, live, manager);
-            plans.add(
-                    builds.orElseThrow()
-                            .before(
-                                    claims.addTo(
-                                            StackPlan.of(
-                                                    pinned,
-                                                    others(live, plans),
-                                                    StackPlan.Leftovers.REMOVE_OWN)),
-                                    pinned));
+            Set<String> removed = new HashSet<>();
+            plans.forEach(plan -> removed.addAll(plan.removed()));
+            // the ports of the cluster file's own services were compared when it was read
+            var options =
+                    new StackPlanner.Options(
+                            StackPlan.Leftovers.REMOVE_OWN,
+                            Images.Resolve.CHANGED,
+                            FileClaims.nodes(file),
+                            service ->
+                                    removed.contains(service.name())
+                                            || service.labels().containsKey(SpecHash.LABEL));
+            plans.add(planner.plan(manager, spec.get(), live, options));
         }
         return plans;
-    }
-
-    private ClaimPlan claims(StackSpec stack, VolumeState state) {
-        ClaimPlan claims =
-                ClaimPlan.of(
-                        stack,
-                        state.withJoining(FileClaims.nodes(file)),
-                        StackPlan.Leftovers.REMOVE_OWN);
-        claims.notices().stream().filter(warned::add).forEach(invocation.out()::warn);
-        return claims;
-    }
-
-    /// Without services that are removed, and without the cluster file's, whose ports were compared before.
-    private static LiveStack others(LiveStack live, List<StackPlan> abandoned) {
-        Set<String> gone = new HashSet<>();
-        abandoned.forEach(plan -> gone.addAll(plan.removed()));
-        return new LiveStack(
-                live.networks(),
-                live.files(),
-                live.services().stream()
-                        .filter(each -> !each.labels().containsKey(SpecHash.LABEL))
-                        .filter(each -> !gone.contains(each.name()))
-                        .toList());
     }
 
     /// Whether a service of the cluster's file needs a port that one of a stack still has.
     public boolean givesPorts(CurrentState currentState) {
         Set<String> wanted = new HashSet<>();
-        file.services().forEach(service -> wanted.addAll(ports(service)));
+        file.services().forEach(service -> wanted.addAll(StackChecks.ports(service.wanted())));
         return currentState.services().entrySet().stream()
                 .filter(each -> isOurs(each.getKey(), each.getValue().live().labels()))
-                .flatMap(each -> each.getValue().live().ports().stream())
+                .flatMap(each -> PublishedPort.in(each.getValue().live()).stream())
                 .anyMatch(port -> !port.host() && wanted.contains(port.key()));
-    }
-
-    /// Brings the stack to what the files say.
-    ///
-    /// @param reassignments of the claims of services that it deploys
-    public void run(Apis apis, List<Relocation.Reassignment> reassignments)
-            throws InterruptedException {
-        if (builds.isPresent()) {
-            builds.get().run(apis);
-        }
-        for (StackPlan plan : compared(apis)) {
-            new StackRun(invocation, apis, logins).run(plan, reassignments);
-        }
     }
 
     /// What changes, and what stays for a reason.

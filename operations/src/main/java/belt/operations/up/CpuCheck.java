@@ -1,7 +1,7 @@
 package belt.operations.up;
 
-import belt.client.ServiceDocument;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.file.FileProblem;
@@ -36,17 +36,18 @@ public final class CpuCheck {
             throws InterruptedException {
         var cpuCheck = new CpuCheck(clusterContext);
         for (ClusterFile.Service service : file.services()) {
-            ServiceDocument wanted = service.wanted();
-            if (!wanted.exec() && wanted.nanoCpus() > NANOS) {
+            ServiceSpec wanted = service.wanted();
+            if (!wanted.exec() && wanted.task().limits().nanoCpus() > NANOS) {
                 OptionalInt most = cpuCheck.most(file, currentState);
-                if (most.isPresent() && wanted.nanoCpus() > most.getAsInt() * NANOS) {
+                if (most.isPresent()
+                        && wanted.task().limits().nanoCpus() > most.getAsInt() * NANOS) {
                     throw new BeltException.InvalidInput(
                             FileProblem.CANNOT_RUN,
                             service.where()
                                     + ": service "
                                     + service.name()
                                     + ": a task may use "
-                                    + BigDecimal.valueOf(wanted.nanoCpus(), 9)
+                                    + BigDecimal.valueOf(wanted.task().limits().nanoCpus(), 9)
                                             .stripTrailingZeros()
                                             .toPlainString()
                                     + " processors, and no machine has more than "

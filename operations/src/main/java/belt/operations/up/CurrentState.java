@@ -1,7 +1,7 @@
 package belt.operations.up;
 
-import belt.client.ServiceDocument;
 import belt.model.Availability;
+import belt.model.ServiceSpec;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public record CurrentState(
     /// @param live what it is
     /// @param running how many of its tasks run
     /// @param desired how many shall
-    public record PresentService(String id, ServiceDocument live, long running, long desired) {
+    public record PresentService(String id, ServiceSpec live, long running, long desired) {
         /// Whether an `up` made it.
         boolean ours() {
             return live.labels().containsKey(SpecHash.LABEL);

@@ -1,10 +1,12 @@
 package belt.operations.up;
 
+import belt.client.Preflight;
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.ServiceSpec;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.StackChecks;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.file.FileProblem;
@@ -32,7 +34,8 @@ public final class Feasibility {
         ports(file, currentState);
         List<Candidate> nodes = nodes(file, currentState);
         for (ClusterFile.Service service : file.services()) {
-            ServiceDocument wanted = service.wanted();
+            ServiceSpec wanted = service.wanted();
+            validate(service, currentState);
             List<Candidate> able =
                     nodes.stream().filter(node -> wanted.exec() || node.engine()).toList();
             if (able.isEmpty()) {
@@ -53,7 +56,8 @@ public final class Feasibility {
                                             .allMatch(rule -> mayMeet(node, rule)))
                             .count();
             boolean host =
-                    wanted.ports().stream().anyMatch(port -> port.host() && port.published() != 0);
+                    PublishedPort.in(wanted).stream()
+                            .anyMatch(port -> port.host() && port.published() != 0);
             if (host && !wanted.global() && wanted.replicas() > room) {
                 throw bad(
                         service,
@@ -66,6 +70,20 @@ public final class Feasibility {
         }
     }
 
+    /// Runs the manager's validation on the spec that would be sent.
+    private static void validate(ClusterFile.Service service, CurrentState currentState) {
+        String place = service.where() + ": service " + service.name();
+        CurrentState.PresentService present = currentState.services().get(service.name());
+        ServiceSpec spec =
+                present == null
+                        ? service.wanted()
+                        : ServiceMarks.merged(present.live(), service).spec();
+        StackChecks.at(place, () -> Preflight.check(spec));
+        if (present != null) {
+            StackChecks.requireSameMode(place, present.live(), spec);
+        }
+    }
+
     /// A port of the routing mesh belongs to one service on all nodes; one in host mode to one task of a node.
     private static void ports(ClusterFile file, CurrentState currentState) {
         var taken = new HashMap<String, String>();
@@ -74,7 +92,7 @@ public final class Feasibility {
                 .services()
                 .forEach((name, service) -> {
                     if (!names.contains(name) && !service.ours()) {
-                        service.live().ports().stream()
+                        PublishedPort.in(service.live()).stream()
                                 .filter(PublishedPort::everywhere)
                                 .forEach(port ->
                                         taken.put(port.key(), name + ", which is in the cluster"));
@@ -82,7 +100,7 @@ public final class Feasibility {
                 });
         var host = new HashMap<String, String>();
         for (ClusterFile.Service service : file.services()) {
-            for (PublishedPort port : service.wanted().ports()) {
+            for (PublishedPort port : PublishedPort.in(service.wanted())) {
                 if (port.published() == 0) {
                     continue;
                 }

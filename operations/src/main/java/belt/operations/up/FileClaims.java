@@ -1,13 +1,12 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
-import belt.client.ServiceDocument;
 import belt.core.ClaimLabel;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.stack.AppliedService;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.ClaimRequest;
@@ -27,8 +26,7 @@ import java.util.stream.Collectors;
 record FileClaims(ClusterFile file, ClaimPlan plan) {
     static FileClaims of(ClusterFile file, CurrentState current, Apis apis)
             throws InterruptedException {
-        List<JsonObject> specs =
-                file.services().stream().map(each -> each.wanted().json()).toList();
+        List<ServiceSpec> specs = file.services().stream().map(each -> each.wanted()).toList();
         if (current.nodes().isEmpty() || specs.stream().noneMatch(Forecast::keepsData)) {
             return of(file, VolumeState.EMPTY);
         }
@@ -38,24 +36,23 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
 
     static FileClaims of(ClusterFile file, VolumeState state) {
         List<ServiceVolumes> services =
-                file.services().stream()
-                        .map(each -> new ServiceVolumes(each.wanted().json()))
-                        .toList();
+                file.services().stream().map(each -> new ServiceVolumes(each.wanted())).toList();
         Set<String> names =
                 services.stream().map(ServiceVolumes::service).collect(Collectors.toSet());
         var claiming = new HashSet<>(names);
         var removed = new HashSet<String>();
         for (ServiceVolumes live : state.services()) {
-            if (!live.spec().has("Labels", ClaimRequest.MARK)) {
+            if (!live.spec().labels().containsKey(ClaimRequest.MARK)) {
                 claiming.remove(live.service());
             }
-            if (live.spec().has("Labels", SpecHash.LABEL) && !names.contains(live.service())) {
+            if (live.spec().labels().containsKey(SpecHash.LABEL)
+                    && !names.contains(live.service())) {
                 removed.add(live.service());
             }
         }
         Set<String> optedOut =
                 services.stream()
-                        .filter(each -> each.spec().has("Labels", ClaimLabel.NAME))
+                        .filter(each -> each.spec().labels().containsKey(ClaimLabel.NAME))
                         .flatMap(each -> each.used().stream().filter(volume -> !each.lists(volume)))
                         .collect(Collectors.toSet());
         Map<String, String> manual = manualClaims(state);
@@ -72,7 +69,7 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                                 removed,
                                 optedOut,
                                 Set.of(),
-                                "List it in the service's label belt.claims to keep its tasks with the data, or set that label to \"\" to accept this"),
+                                ClaimRequest.Origin.CLUSTER_FILE),
                         state.withJoining(nodes(file)));
         List<ClusterFile.Service> labelled =
                 file.services().stream()
@@ -80,9 +77,8 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                                 manual.containsKey(each.name())
                                         ? each
                                         : new ClusterFile.Service(
-                                                new ServiceDocument(
-                                                        Objects.requireNonNull(
-                                                                plan.specs().get(each.name()))),
+                                                Objects.requireNonNull(
+                                                        plan.specs().get(each.name())),
                                                 each.given(),
                                                 each.where()))
                         .toList();
@@ -100,25 +96,24 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
     /// The claim labels that were not set by `up`, by service. Like other such labels, they stay.
     private static Map<String, String> manualClaims(VolumeState state) {
         return state.services().stream()
-                .filter(each -> each.spec().has("Labels", ClaimLabel.NAME))
+                .filter(each -> each.spec().labels().containsKey(ClaimLabel.NAME))
                 .filter(each ->
-                        !AppliedService.parse(each.spec().text("Labels", AppliedService.LABEL))
+                        !AppliedService.parse(
+                                        each.spec().labels().getOrDefault(AppliedService.LABEL, ""))
                                 .labels()
                                 .contains(ClaimLabel.NAME))
                 .collect(
                         Collectors.toMap(
                                 ServiceVolumes::service,
-                                each -> each.spec().text("Labels", ClaimLabel.NAME)));
+                                each -> each.spec().labels().getOrDefault(ClaimLabel.NAME, "")));
     }
 
     private static ServiceVolumes withManualClaims(
             ServiceVolumes service, Map<String, String> manual) {
         String label = manual.get(service.service());
-        return label == null || service.spec().has("Labels", ClaimLabel.NAME)
+        return label == null || service.spec().labels().containsKey(ClaimLabel.NAME)
                 ? service
-                : new ServiceVolumes(
-                        JsonObject.of(service.spec().members())
-                                .put(label, "Labels", ClaimLabel.NAME));
+                : new ServiceVolumes(service.spec().withLabel(ClaimLabel.NAME, label));
     }
 
     /// The file's machines as the nodes that they become.

@@ -1,7 +1,6 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
@@ -191,8 +190,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                         ClusterRules.published(PortRange.joined(ports), "published by belt up"));
         file.services().stream()
                 .map(ClusterFile.Service::wanted)
-                .filter(each -> each.exec() && each.find(ServiceField.NETWORKS).isEmpty())
-                .flatMap(each -> each.ports().stream())
+                .filter(each -> each.exec() && each.task().networks().isEmpty())
+                .flatMap(each -> PublishedPort.in(each).stream())
                 .filter(port -> !port.host())
                 .map(port -> port.protocol().equals("udp") ? Protocol.UDP : Protocol.TCP)
                 .distinct()

@@ -1,7 +1,8 @@
 package belt.operations.up;
 
-import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.model.PublishMode;
+import belt.model.ServiceSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ final class PortOwners {
     static List<UpStep> releases(ClusterFile file, CurrentState currentState) {
         var owners = new HashMap<String, String>();
         for (ClusterFile.Service owner : file.services()) {
-            for (PublishedPort port : owner.wanted().ports()) {
+            for (PublishedPort port : PublishedPort.in(owner.wanted())) {
                 if (port.everywhere()) {
                     owners.put(port.key(), owner.name());
                 }
@@ -30,7 +31,7 @@ final class PortOwners {
                 continue;
             }
             List<String> moving =
-                    service.live().ports().stream()
+                    PublishedPort.in(service.live()).stream()
                             .filter(port -> !port.host())
                             .map(PublishedPort::key)
                             .filter(owners::containsKey)
@@ -44,11 +45,12 @@ final class PortOwners {
     }
 
     /// A service's spec without these ports.
-    static JsonObject without(JsonObject spec, List<String> ports) {
-        List<PublishedPort> left =
-                PublishedPort.in(spec).stream()
-                        .filter(port -> port.host() || !ports.contains(port.key()))
-                        .toList();
-        return PublishedPort.put(left, spec);
+    static ServiceSpec without(ServiceSpec spec, List<String> ports) {
+        return spec.withPorts(
+                spec.ports().stream()
+                        .filter(port ->
+                                port.mode() == PublishMode.HOST
+                                        || !ports.contains(PublishedPort.of(port).key()))
+                        .toList());
     }
 }

@@ -1,7 +1,8 @@
 package belt.operations.up;
 
-import belt.client.ServiceDocument;
+import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -18,7 +19,7 @@ public final class SpecHash {
 
     /// Twenty hex digits over the file's short keys.
     public static String of(ClusterFile.Service service) {
-        ServiceDocument wanted = service.wanted();
+        ServiceSpec wanted = service.wanted();
         String text =
                 String.join(
                         "\u0000",
@@ -28,12 +29,12 @@ public final class SpecHash {
                         String.join("\u0001", wanted.command()),
                         String.valueOf(wanted.global()),
                         String.valueOf(wanted.global() ? 1 : wanted.replicas()),
-                        wanted.ports().toString(),
+                        PublishedPort.in(wanted).toString(),
                         String.join("\u0001", wanted.env()),
                         String.join("\u0001", wanted.constraints()),
                         new TreeMap<>(wanted.labels()).toString(),
-                        String.valueOf(wanted.memoryBytes()),
-                        String.valueOf(wanted.nanoCpus()));
+                        String.valueOf(wanted.task().limits().memoryBytes()),
+                        String.valueOf(wanted.task().limits().nanoCpus()));
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256")

@@ -2,8 +2,6 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
@@ -138,7 +136,7 @@ public final class StateReader {
         var services = new HashMap<String, CurrentState.PresentService>();
         List<ServiceSummary> all = manager.services().list();
         var networks = new HashMap<String, String>();
-        if (all.stream().anyMatch(each -> each.spec().has(ServiceField.NETWORKS.path()))) {
+        if (all.stream().anyMatch(each -> !each.typedSpec().task().networks().isEmpty())) {
             manager.networks().list().forEach(each -> networks.put(each.id(), each.name()));
         }
         for (ServiceSummary service : all) {
@@ -146,7 +144,7 @@ public final class StateReader {
                     service.name(),
                     new CurrentState.PresentService(
                             service.id(),
-                            new ServiceDocument(service.spec()).withNetworkNames(networks),
+                            service.typedSpec().withNetworkNames(networks),
                             service.running(),
                             service.running() + service.missing()));
         }

@@ -2,7 +2,6 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
@@ -76,14 +75,10 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
                 .forEach(step ->
                         forecast.changeService(
                                 step.id(),
-                                spec ->
-                                        ServiceMarks.merged(
-                                                        new ServiceDocument(spec), step.service())
-                                                .spec()
-                                                .json()));
+                                spec -> ServiceMarks.merged(spec, step.service()).spec()));
         only(UpStep.OfClaims.class, steps).forEach(step -> step.plan().applyTo(forecast));
         only(UpStep.CreateService.class, steps)
-                .forEach(step -> forecast.addService(step.service().wanted().json()));
+                .forEach(step -> forecast.addService(step.service().wanted()));
         stacks.forEach(stack -> stack.applyTo(forecast));
     }
 

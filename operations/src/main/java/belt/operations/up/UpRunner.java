@@ -2,9 +2,10 @@ package belt.operations.up;
 
 import belt.core.StopRequest;
 import belt.operations.Progress;
-import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
 import belt.operations.membership.tracking.OperationRecorder;
 import java.util.List;
 import java.util.function.Function;
@@ -16,15 +17,14 @@ import java.util.function.Supplier;
 /// @param display opens a progress display
 public record UpRunner(
         Function<Progress, UpTarget> targets,
-        ComposePart compose,
-        Apis apis,
+        StackRun stacks,
         ClaimReassigner claims,
         OperationRecorder recorder,
         StopRequest stop,
         Supplier<Progress> display) {
     public void run(Comparison plan) throws InterruptedException {
         if (plan.stacksFirst()) {
-            compose.run(apis, List.of());
+            deployStacks(plan, List.of());
         }
         List<UpStep> steps = plan.steps().stream().filter(step -> !needsStacks(step)).toList();
         if (!steps.isEmpty()) {
@@ -41,13 +41,20 @@ public record UpRunner(
                                                 .allMatch(stack ->
                                                         stack.findStepBefore(each).isEmpty()))
                         .toList());
-        if (!plan.stacks().isEmpty()) {
-            compose.run(apis, reassignments);
+        if (!plan.stacksFirst()) {
+            deployStacks(plan, reassignments);
         }
         UpTarget target = targets.apply(Progress.NONE);
         execute(plan.steps().stream().filter(UpRunner::needsStacks).toList(), target);
         if (plan.whole()) {
             target.firewalls().recordExisting();
+        }
+    }
+
+    private void deployStacks(Comparison plan, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
+        for (StackPlan stack : plan.stacks()) {
+            stack.reassigning(reassignments).execute(stacks);
         }
     }
 

@@ -1,7 +1,8 @@
 package belt.operations.up;
 
-import belt.client.ServiceDocument;
+import belt.client.PublishedPort;
 import belt.core.Words;
+import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
@@ -254,7 +255,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.stacks().run(plan());
+            plan().execute(target.stacks());
         }
     }
 
@@ -420,13 +421,13 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    private static String describe(ServiceDocument wanted) {
+    private static String describe(ServiceSpec wanted) {
         var text = new StringBuilder(wanted.program());
         text.append(
                 wanted.global()
                         ? ", one on every node"
                         : ", " + Words.count((int) wanted.replicas(), "replica"));
-        wanted.ports().forEach(port -> text.append(", ").append(port));
+        PublishedPort.in(wanted).forEach(port -> text.append(", ").append(port));
         return text.toString();
     }
 }

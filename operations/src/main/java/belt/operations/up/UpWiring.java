@@ -3,8 +3,7 @@ package belt.operations.up;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.StackRun;
-import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.OperationRecorder;
@@ -43,12 +42,10 @@ public final class UpWiring {
             ComposePart compose,
             OperationRecorder recorder,
             Supplier<Progress> display) {
-        Apis apis = new AccessWiring(context).apis();
         return new UpRunner(
                 progress -> target(file, compose, recorder.command(), progress),
-                compose,
-                apis,
-                new ClaimReassigner(context, apis),
+                new ApplicationsWiring(context).stackRun(compose.logins()),
+                new ApplicationsWiring(context).claimReassigner(),
                 recorder,
                 context.interrupts(),
                 display);
@@ -86,7 +83,7 @@ public final class UpWiring {
                         new MembershipWiring(context).evacuation(),
                         progress),
                 new ClusterChanges(apis),
-                new StackRun(context, apis),
+                new ApplicationsWiring(context).stackRun(),
                 new FileRules(file, compose, context),
                 new GroupSetup(
                         inventory,

@@ -50,7 +50,10 @@ class FileRulesTest {
                         %s
                         """
                                 .formatted(provider, ports, more));
-        return new FileRules(file, ComposePart.of(world.context, file, false), world.context);
+        return new FileRules(
+                file,
+                ComposePart.of(world.context.environment(), world.context.out(), file, false),
+                world.context);
     }
 
     private static List<String> lines(List<UpStep> steps) {

@@ -3,13 +3,11 @@ package belt.operations.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
+import belt.model.ServiceSpec;
 import belt.operations.applications.stack.Reconciler;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
-import java.nio.charset.StandardCharsets;
+import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,26 +24,14 @@ class ServiceMarksTest {
                 .getFirst();
     }
 
-    private static ServiceDocument byHand(ServiceDocument live, String spec) throws Exception {
-        JsonObject changed = JsonObject.of(live.json().members());
-        JsonObject extra = JsonObject.parse(spec.getBytes(StandardCharsets.UTF_8));
-        for (String path : extra.members().keySet()) {
-            changed.put(extra.members().get(path), path.split("\\."));
-        }
-        return new ServiceDocument(changed);
-    }
-
     @Test
     void whatSomebodyElseSetStays() throws Exception {
         ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, ports: ['8080:80']}");
-        ServiceDocument live =
-                byHand(
-                        ServiceMarks.marked(wanted),
-                        """
-                        {"TaskTemplate.ContainerSpec.Env": ["DEBUG=secret", "A=1"],
-                         "TaskTemplate.Placement.Constraints": ["node.role == worker"],
-                         "Mode.Replicated.Replicas": 7}
-                        """);
+        ServiceSpec live =
+                ServiceMarks.marked(wanted)
+                        .changeContainer(container -> container.env(List.of("DEBUG=secret", "A=1")))
+                        .withConstraints(List.of("node.role == worker"))
+                        .withReplicas(7);
         Reconciler.Result same = ServiceMarks.merged(live, wanted);
         assertThat(same.changes()).isEmpty();
         assertThat(same.foreign())
@@ -64,8 +50,7 @@ class ServiceMarksTest {
     @Test
     void whatTheFileNamesIsTheFiles() throws Exception {
         ClusterFile.Service wanted = wanted("{image: hello, replicas: 4, memory: 64mb}");
-        ServiceDocument live =
-                byHand(ServiceMarks.marked(wanted), "{\"Mode.Replicated.Replicas\": 9}");
+        ServiceSpec live = ServiceMarks.marked(wanted).withReplicas(9);
         assertThat(ServiceMarks.merged(live, wanted).changes()).containsExactly("replicas 9 → 4");
         assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
                 .containsExactly("replicas 9 → 1", "memory 67108864 → 0");
@@ -75,11 +60,9 @@ class ServiceMarksTest {
     void anImageIsTheSameWithItsTagAndItsDigest() {
         ClusterFile.Service wanted = wanted("{image: hello}");
         for (String written : List.of("hello:latest", "hello:latest@sha256:0a1b", "hello")) {
-            ServiceDocument live =
-                    new ServiceDocument(
-                            ServiceMarks.marked(wanted)
-                                    .json()
-                                    .put(written, "TaskTemplate", "ContainerSpec", "Image"));
+            ServiceSpec live =
+                    ServiceMarks.marked(wanted)
+                            .changeContainer(container -> container.image(written));
             assertThat(ServiceMarks.merged(live, wanted).changes()).as(written).isEmpty();
         }
     }
@@ -89,8 +72,7 @@ class ServiceMarksTest {
     void aServiceWithTheHashAloneIsWhollyTheFiles() {
         ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, labels: {team: a}}");
         var labels = new LinkedHashMap<>(Map.of("team", "a", SpecHash.LABEL, SpecHash.of(wanted)));
-        ServiceDocument live =
-                new ServiceDocument(ServiceMarks.marked(wanted).json().put(labels, "Labels"));
+        ServiceSpec live = ServiceMarks.marked(wanted).withLabels(labels);
         assertThat(ServiceMarks.merged(live, wanted).changes()).isEmpty();
         assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
                 .containsExactly("labels -team", "env -A");
@@ -104,7 +86,7 @@ class ServiceMarksTest {
                 wanted("{image: hello, ports: [80, '53:53/udp@host'], cpus: 0.5}");
         Reconciler.Result merge = ServiceMarks.merged(ServiceMarks.marked(first), second);
         assertThat(merge.changes()).hasSize(4);
-        ServiceDocument read = merge.spec();
+        ServiceSpec read = merge.spec();
         assertThat(ServiceMarks.merged(read, second).changes()).isEmpty();
         assertThat(ServiceMarks.merged(read, second).foreign()).isEmpty();
     }
@@ -117,14 +99,14 @@ class ServiceMarksTest {
                         {image: hello, user: app, environment: {A: '1'}, networks: [back], secrets: [token], volumes: ['data:/data'],
                             healthcheck: {test: 'true', interval: 5s}, ports: ['8000-8001:80-81'], deploy: {replicas: 3, update_config: {order: start-first}}}\
                         """);
-        ServiceDocument made = ServiceMarks.marked(first);
+        ServiceSpec made = ServiceMarks.marked(first);
         assertThat(made.replicas()).isEqualTo(3);
         assertThat(made.env()).containsExactly("A=1");
         assertThat(made.ports()).hasSize(2);
-        assertThat(made.json().toString())
+        assertThat(SpecCodec.SERVICE.toJson(made))
                 .contains("\"Target\":\"back\"", "\"SecretName\":\"token\"", "\"Source\":\"data\"")
                 .doesNotContain("com.docker.stack");
-        ServiceDocument live = made.with(ServiceField.HOSTNAME, "by-hand");
+        ServiceSpec live = made.changeContainer(container -> container.hostname("by-hand"));
         assertThat(ServiceMarks.merged(live, first).changes()).isEmpty();
         Reconciler.Result second =
                 ServiceMarks.merged(
@@ -134,8 +116,8 @@ class ServiceMarksTest {
         assertThat(second.changes())
                 .containsExactly(
                         "without update_config", "user", "without secrets", "without healthcheck");
-        assertThat(second.spec().find(ServiceField.HOSTNAME)).hasValue("by-hand");
-        assertThat(second.spec().find(ServiceField.HEALTHCHECK)).isEmpty();
+        assertThat(second.spec().container().hostname()).isEqualTo("by-hand");
+        assertThat(second.spec().container().healthcheck()).isNull();
     }
 
     @Test
@@ -146,5 +128,25 @@ class ServiceMarksTest {
                 .hasMessageContaining("does without restart: no");
         assertThatThrownBy(() -> wanted("{image: hello, privileged: true}"))
                 .hasMessageContaining("privileged");
+    }
+
+    @Test
+    void aNewDigestInTheFileIsAChange() {
+        assertThat(
+                        ServiceMarks.merged(
+                                        ServiceMarks.marked(wanted("{image: 'hello@sha256:0a'}")),
+                                        wanted("{image: 'hello@sha256:0b'}"))
+                                .spec()
+                                .image())
+                .isEqualTo("hello@sha256:0b");
+    }
+
+    @Test
+    void aKeyThatSpellsOutTheDefaultIsStillTheFiles() {
+        ClusterFile.Service wanted = wanted("{image: hello, read_only: false}");
+        ServiceSpec live =
+                ServiceMarks.marked(wanted).changeContainer(container -> container.readOnly(true));
+        assertThat(ServiceMarks.merged(live, wanted).changes())
+                .containsExactly("without read_only");
     }
 }

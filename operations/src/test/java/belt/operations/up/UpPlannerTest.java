@@ -3,10 +3,9 @@ package belt.operations.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.model.Availability;
+import belt.model.ServiceSpec;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -309,8 +308,8 @@ class UpPlannerTest {
         return new CurrentState.PresentNode("id-" + name, manager, true, availability, labels);
     }
 
-    private static ServiceDocument draft(String name, Map<String, String> labels) {
-        return ServiceDocument.ofImage(name, "hello").with(ServiceField.LABELS, labels);
+    private static ServiceSpec draft(String name, Map<String, String> labels) {
+        return ServiceSpec.ofImage(name, "hello").withLabels(labels);
     }
 
     @Test

@@ -49,7 +49,11 @@ final class UndoCommand implements Command {
                 new RelocationGuard(
                         call,
                         before != null && entry.kind().equals("service")
-                                ? Forecast.ofServices(client, Map.of(entry.id(), before))
+                                ? Forecast.ofServices(
+                                        client,
+                                        Map.of(
+                                                entry.id(),
+                                                SpecCodec.SERVICE.decode(before.members())))
                                 : Relocation.NONE);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())

@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.core.Secret;
 import belt.model.image.ClusterImage;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.stack.RegistryLogins;
@@ -45,7 +46,8 @@ final class ImagePull implements Command {
                 .run(() ->
                         ImageCommands.show(
                                 call,
-                                new ImageDelivery(call.invocation(), apis)
+                                new ApplicationsWiring(call.invocation())
+                                        .imageDelivery()
                                         .pull(name, image, login)));
     }
 }

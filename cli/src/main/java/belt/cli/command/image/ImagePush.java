@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.client.link.Upload;
 import belt.model.image.ClusterImage;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageArchives;
 import belt.operations.applications.image.ImageDelivery;
@@ -57,6 +58,8 @@ final class ImagePush implements Command {
                 .run(() ->
                         ImageCommands.show(
                                 call,
-                                new ImageDelivery(call.invocation(), apis).push(name, content)));
+                                new ApplicationsWiring(call.invocation())
+                                        .imageDelivery()
+                                        .push(name, content)));
     }
 }

@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.image.ClusterImageSummary;
 import belt.core.BeltException;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.workspace.plan.PlannedChange;
@@ -55,7 +56,7 @@ final class ImageRm implements Command {
                                         "nothing to do: the cluster has no image " + name))
                 .asking("Remove " + name + "? The cluster may have the only copy.")
                 .run(() -> {
-                    new ImageDelivery(call.invocation(), call.apis()).untag(name);
+                    new ApplicationsWiring(call.invocation()).imageDelivery().untag(name);
                     call.out().result(Result.of("image", name, "removed"), name);
                 });
     }

@@ -4,9 +4,9 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.monitor.PushAddress;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackRun;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -40,7 +40,7 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                     for (RuleChange change : rules) {
                         kept.apply(change);
                     }
-                    new StackRun(call.invocation(), apis).run(plan);
+                    plan.execute(new ApplicationsWiring(call.invocation()).stackRun());
                     if (push.isPresent()) {
                         ClusterClient manager = apis.manager().client();
                         new PushAddress(manager).set(manager, push.get());

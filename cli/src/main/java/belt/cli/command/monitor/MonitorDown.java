@@ -7,8 +7,8 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.monitor.MonitorRules;
-import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.workspace.cluster.ClusterContext;
 
 /// `belt monitor down`.
@@ -23,7 +23,7 @@ final class MonitorDown implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         Apis apis = new AccessWiring(clusterContext).apis();
-        var monitor = new MonitorStack(clusterContext, apis.manager().client());
+        var monitor = new ApplicationsWiring(clusterContext).monitor(apis.manager().client());
         new MonitorChange(
                         monitor.removal(),
                         monitor.pushWithout(),

@@ -8,7 +8,7 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ServiceSummary;
 import belt.operations.access.AccessWiring;
-import belt.operations.applications.monitor.MonitorStack;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.Map;
 
@@ -27,9 +27,8 @@ final class MonitorStatus implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         var services =
-                new MonitorStack(
-                                clusterContext,
-                                new AccessWiring(clusterContext).apis().manager().client())
+                new ApplicationsWiring(clusterContext)
+                        .monitor(new AccessWiring(clusterContext).apis().manager().client())
                         .services();
         call.out().list(view(), services);
         var missing = services.stream().filter(each -> each.missing() > 0).findFirst();

@@ -9,6 +9,7 @@ import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackPlan;
@@ -51,7 +52,7 @@ final class MonitorUp implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         Machine node = new AccessWiring(call.invocation()).selection().one(call.argument(0));
         Apis apis = new AccessWiring(clusterContext).apis();
-        var monitor = new MonitorStack(clusterContext, apis.manager().client());
+        var monitor = new ApplicationsWiring(clusterContext).monitor(apis.manager().client());
         var database =
                 call.has(influxDb)
                         ? MonitorStack.Database.INFLUXDB

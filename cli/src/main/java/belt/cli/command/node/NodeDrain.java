@@ -13,9 +13,9 @@ import belt.core.NameRanges;
 import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.data.volume.ClaimReassigner;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.membership.MembershipWiring;
@@ -88,7 +88,8 @@ final class NodeDrain implements Command {
                                             new MembershipWiring(clusterContext)
                                                     .evacuation()
                                                     .drain(nodes);
-                                            new ClaimReassigner(clusterContext, apis)
+                                            new ApplicationsWiring(clusterContext)
+                                                    .claimReassigner()
                                                     .runAndWait(guard.relocation().reassignments());
                                         });
                     } catch (BeltException.Refused e) {

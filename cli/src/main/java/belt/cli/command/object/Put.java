@@ -10,10 +10,10 @@ import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.object.ClusterObjects;
 import belt.operations.applications.object.ObjectPlan;
 import belt.operations.applications.object.ObjectProblem;
-import belt.operations.applications.service.Convergence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -47,13 +47,14 @@ final class Put implements Command {
                 .showing(call.out()::plan)
                 .guarded(guard::confirm)
                 .run(() -> {
-                    plan.run(call.invocation(), apis);
+                    plan.run(new ApplicationsWiring(call.invocation()).stackRun(), apis);
                     guard.reassignClaims();
                     if (!call.has(detach) && !objects.services().isEmpty()) {
                         try (Progress progress = call.progress("put");
                                 var scope = call.interrupts().watching("belt service ls")) {
                             scope.interruptible(true);
-                            new Convergence(call.invocation(), apis)
+                            new ApplicationsWiring(call.invocation())
+                                    .convergence()
                                     .await(
                                             List.copyOf(objects.services().keySet()),
                                             progress,

@@ -15,7 +15,7 @@ import belt.model.state.OperationRecord.State;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.service.Convergence;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
@@ -136,7 +136,9 @@ record OpAttach(CommandRunner runner) implements Command {
             } else {
                 String service = operation.id().substring(operation.id().indexOf('/') + 1);
                 boolean forwards = !isRollback(apis, service);
-                new Convergence(call.invocation(), apis).await(List.of(service), progress, false);
+                new ApplicationsWiring(call.invocation())
+                        .convergence()
+                        .await(List.of(service), progress, false);
                 if (forwards && isRollback(apis, service)) {
                     throw new BeltException.OperationFailed(
                                     OperationProblem.FAILED,

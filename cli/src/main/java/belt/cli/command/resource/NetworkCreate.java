@@ -14,6 +14,7 @@ import belt.net.Cidr;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 
@@ -66,7 +67,10 @@ final class NetworkCreate implements Command {
         call.find(subnet)
                 .ifPresent(range ->
                         body.put(List.of(Map.of("Subnet", range.toString())), "IPAM", "Config"));
-        return Execution.of(call, new StackStep.CreateNetwork(name, body).planned())
+        return Execution.of(
+                        call,
+                        new StackStep.CreateNetwork(SpecCodec.NETWORK.decode(body.members()))
+                                .planned())
                 .binding(body)
                 .run(() -> {
                     Apis apis = call.apis();

@@ -6,6 +6,7 @@ import belt.client.JsonObject;
 import belt.core.ClaimLabel;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.StackStep;
+import belt.spec.json.SpecCodec;
 
 /// Tells the operator what claims mean for a service that is created or updated.
 final class ClaimNotes {
@@ -13,7 +14,7 @@ final class ClaimNotes {
 
     /// @throws belt.core.BeltException.Refused if the service's volumes cannot be claimed
     static void show(Call call, ClusterClient manager, JsonObject spec) {
-        ClaimPlan plan = ClaimPlan.ofService(manager, spec);
+        ClaimPlan plan = ClaimPlan.ofService(manager, SpecCodec.SERVICE.decode(spec.members()));
         plan.notices().forEach(call.out()::warn);
         for (StackStep step : plan.steps()) {
             if (call.planning()) {

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.term.Interrupts;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.Convergence;
 import java.util.List;
 
@@ -26,7 +27,9 @@ public record ConvergenceDisplay(Call call, Apis apis) {
         try (Progress progress = call.progress("service");
                 Interrupts.Scope scope = call.interrupts().watching(look)) {
             scope.interruptible(true);
-            new Convergence(call.invocation(), apis).await(services, progress, unchanged);
+            new ApplicationsWiring(call.invocation())
+                    .convergence()
+                    .await(services, progress, unchanged);
         }
     }
 }

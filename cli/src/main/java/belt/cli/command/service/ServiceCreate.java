@@ -13,12 +13,13 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.EnvFile;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,9 @@ final class ServiceCreate implements Command {
         return Execution.of(call, planned(wanted))
                 .binding(wanted)
                 .guarded(() -> {
-                    if (!new ServiceVolumes(wanted).used().isEmpty()) {
+                    if (!new ServiceVolumes(SpecCodec.SERVICE.decode(wanted.members()))
+                            .used()
+                            .isEmpty()) {
                         ClaimNotes.show(call, call.apis().manager().client(), wanted);
                     }
                 })

@@ -16,6 +16,7 @@ import belt.model.scale.Autoscale;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,9 @@ final class ServiceScale implements Command {
                     new ServiceDocument(service.spec()).withReplicas(specs.getOrDefault(name, 0L));
             requireWithinBounds(scaled);
             if (scaled.replicas() > 1 && service.labels().containsKey(ClaimLabel.STACK_MARK)) {
-                ClaimPlan.ofService(client, scaled.json()).notices().forEach(call.out()::warn);
+                ClaimPlan.ofService(client, SpecCodec.SERVICE.decode(scaled.json().members()))
+                        .notices()
+                        .forEach(call.out()::warn);
             }
             services.put(name, service);
         }

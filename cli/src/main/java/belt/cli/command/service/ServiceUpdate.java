@@ -22,6 +22,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,12 @@ final class ServiceUpdate implements Command {
                                 .keepingScaled(seen.desired())
                                 .json()
                         : changed(call, client, seen, seen.spec());
-        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
+        var guard =
+                new RelocationGuard(
+                        call,
+                        Forecast.ofServices(
+                                client,
+                                Map.of(seen.id(), SpecCodec.SERVICE.decode(spec.members()))));
         return Execution.of(call, planned(seen, spec))
                 .binding(List.of(seen.id(), spec.object(ServiceField.task())))
                 .guarded(() -> {

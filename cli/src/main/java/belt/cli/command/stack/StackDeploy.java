@@ -13,21 +13,18 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.ClaimPlan;
-import belt.operations.applications.stack.FileVersions;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.RegistryLogins;
-import belt.operations.applications.stack.StackBuilds;
-import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.VolumeState;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /// `belt stack deploy`.
 final class StackDeploy implements Command {
@@ -76,67 +73,48 @@ final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-        var builds = new StackBuilds(call.invocation(), name, compose.read(call));
-        StackSpec read = StackSpec.of(name, builds.compose(), call.io().environment());
-        read.volumeNotices().forEach(call.out()::warn);
+        StackSpec read =
+                ProjectConverter.convert(name, compose.read(call), call.io().environment());
+        read.source().notices().forEach(call.out()::warn);
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
         Map<String, Secret> logins =
                 call.has(registryAuth)
                         ? RegistryLogins.of(call.io().environment(), read)
                         : Map.of();
-        LiveStack live = LiveStack.of(manager);
-
-        StackPlan.Leftovers leftovers =
-                call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP;
-        ClaimPlan claims =
-                ClaimPlan.of(
-                        read,
-                        VolumeState.read(manager, live.services(), read.services().values()),
-                        leftovers);
-        claims.notices().forEach(call.out()::warn);
-        StackSpec wanted =
-                FileVersions.resolve(claims.applyTo(read), live, manager.files()::hasContent);
-        StackChecks.check(
-                wanted, live, leftovers); // before registries are asked, which may take long
-        StackSpec resolved =
-                new Images(call.invocation(), manager, logins)
-                        .resolve(wanted, live, call.get(resolve));
-        Supplier<StackPlan> planner =
-                () -> {
-                    StackSpec pinned = builds.resolve(resolved, live, manager);
-                    StackPlan whole =
-                            builds.before(
-                                    claims.addTo(StackPlan.of(pinned, live, leftovers)), pinned);
-                    return call.has(detach) ? whole.detached() : whole;
-                };
-        StackPlan plan = planner.get();
+        var applications = new ApplicationsWiring(call.invocation());
+        var options =
+                new StackPlanner.Options(
+                        call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP,
+                        call.get(resolve));
+        StackPlan whole =
+                applications
+                        .stackPlanner(logins)
+                        .plan(manager, read, LiveStack.of(manager), options);
+        StackPlan plan = call.has(detach) ? whole.detached() : whole;
+        StackRun run = applications.stackRun(logins);
         if (call.has(backupsOnly)) {
-            return deployBackups(call, apis, plan.backupsOnly());
+            return deployBackups(call, run, plan.backupsOnly());
         }
+        plan.requireCapableManagers(manager);
         var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())
-                .binding(plan.specs())
+                .binding(plan.inputs())
                 .showing(call.out()::announce)
                 .guarded(guard, RelocationGuard::confirmUpdate)
                 .run(() -> {
-                    builds.run(apis);
-
-                    new StackRun(call.invocation(), apis, logins)
-                            .run(
-                                    plan.builds() ? planner.get() : plan,
-                                    guard.relocation().reassignments());
-                    finish(call, apis, wanted, plan);
+                    plan.reassigning(guard.relocation().reassignments()).execute(run);
+                    finish(call, apis, read, plan);
                 });
     }
 
-    private static int deployBackups(Call call, Apis apis, StackPlan plan)
+    private static int deployBackups(Call call, StackRun run, StackPlan plan)
             throws InterruptedException {
         return Execution.of(call, plan.planned())
-                .binding(plan.specs())
+                .binding(plan.inputs())
                 .showing(call.out()::announce)
                 .run(() -> {
-                    new StackRun(call.invocation(), apis).run(plan);
+                    plan.execute(run);
                     printResult(call, plan);
                     call.out().next("belt volume restore VOLUME NODE");
                 });

@@ -7,10 +7,10 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackRun;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,7 +44,7 @@ final class StackRm implements Command {
                 .showing(call.out()::announce)
                 .run(() -> {
                     for (StackPlan plan : plans) {
-                        new StackRun(call.invocation(), apis).run(plan);
+                        plan.execute(new ApplicationsWiring(call.invocation()).stackRun());
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }

@@ -7,12 +7,11 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
-import belt.client.ServiceField;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.service.Convergence;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.up.ComposePart;
@@ -60,10 +59,14 @@ final class Up implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterFile file = FileArgument.read(call);
         List<ProviderType> needs = FileProviders.of(call, file);
-        ComposePart compose = ComposePart.of(call.invocation(), file, call.has(registryAuth));
+        ComposePart compose =
+                ComposePart.of(
+                        call.invocation().environment(),
+                        call.invocation().out(),
+                        file,
+                        call.has(registryAuth));
         for (ClusterFile.Service service : file.services()) {
-            if (service.wanted().json().texts(ServiceField.ENV.path()).stream()
-                    .anyMatch(each -> each.contains("${"))) {
+            if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
                 call.out()
                         .warn(
                                 service.where()
@@ -124,7 +127,9 @@ final class Up implements Command {
         }
         JoinCheck paths = JoinCheck.start(context, apis, applied.joined());
         try (Progress progress = call.progress("up")) {
-            new Convergence(context, apis).await(services, progress, !applied.changed());
+            new ApplicationsWiring(context)
+                    .convergence()
+                    .await(services, progress, !applied.changed());
         }
         paths.report();
         if (!applied.changed() && !call.out().structured()) {

@@ -27,6 +27,7 @@ import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.ProviderType;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -137,11 +138,11 @@ final class UpRounds {
                 Execution.of(call, changes)
                         .binding(
                                 plan.whole()
-                                        ? plan.stacks().stream().map(StackPlan::specs).toList()
-                                        : compose.specs())
+                                        ? plan.stacks().stream().map(StackPlan::inputs).toList()
+                                        : compose.inputs())
                         .binding(
                                 file.services().stream()
-                                        .map(each -> each.wanted().json())
+                                        .map(each -> SpecCodec.SERVICE.toJson(each.wanted()))
                                         .toList());
         if (plan.isEmpty()) {
             if (call.planning() && waiting.isEmpty()) {

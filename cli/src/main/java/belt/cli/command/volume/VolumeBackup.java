@@ -8,7 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.service.Convergence;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.JobStart;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.BackupRepository;
@@ -59,7 +59,9 @@ final class VolumeBackup implements Command {
                     }
                     JobStart.start(apis.manager().client(), job);
                     try (var _ = call.interrupts().watching("belt logs " + job.name())) {
-                        new Convergence(call.invocation(), apis).awaitRun(job.name());
+                        new ApplicationsWiring(call.invocation())
+                                .convergence()
+                                .awaitRun(job.name());
                     }
                     call.out()
                             .result(Result.of("volume", volume.name(), "backed up"), volume.name());

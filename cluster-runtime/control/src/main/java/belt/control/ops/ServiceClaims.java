@@ -1,18 +1,14 @@
 package belt.control.ops;
 
-import belt.model.SingleWriterRule;
-
 import belt.control.problem.ControlProblem;
 import belt.control.volume.VolumeLocations;
 import belt.core.BeltException;
-import belt.core.ClaimLabel;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceSpec;
-import belt.model.Task;
 import belt.model.ServiceVolumes;
-import belt.model.TaskVolume;
-import belt.model.scale.Autoscale;
+import belt.model.SingleWriterRule;
+import belt.model.Task;
 import belt.store.Action;
 import belt.store.View;
 import java.util.ArrayList;
@@ -74,27 +70,44 @@ final class ServiceClaims {
                                 .noneMatch(other ->
                                         !other.id().equals(service.id())
                                                 && lists(other.spec(), claim.volume())))
-                .map(
-                        claim -> new Action.RemoveClaim(claim.volume(), claim.meta().version()))
+                .map(claim -> new Action.RemoveClaim(claim.volume(), claim.meta().version()))
                 .toList();
     }
 
     /// Applies the {@link SingleWriterRule}. A stack is deployed one service at a time, so only its plan can tell whether a service that newly
-/// mounts a volume will be its only writer.
-///
-/// @param released the claims that end with this change
-/// @throws BeltException.Conflict if a claimed volume would get several writers
-static void requireSingleWriter(View view, Service service, List<Action.RemoveClaim> released) {
-var wanted = new ServiceVolumes(service.spec());
-var rule = new SingleWriterRule(wanted,
-view.service(service.id()).map(before -> SingleWriterRule.lastRun(before.spec(), before.previousSpec())).orElse(null),
-() -> view.services().stream().map(other -> new ServiceVolumes(other.spec())),
-volume -> view.claim(volume).isPresent() && released.stream().noneMatch(claim -> claim.volume().equals(volume)));
-Optional<String> volume = wanted.claimsByDefault() ? rule.findScaledUp() : rule.findViolation();
-if (volume.isPresent()) { throw new BeltException.Conflict(ControlProblem.SEVERAL_WRITERS,
-rule.describe(volume.get()) + "; if they may share it, add the label " + rule.overlapLabel(volume.get())); } }
+    /// mounts a volume will be its only writer.
+    ///
+    /// @param released the claims that end with this change
+    /// @throws BeltException.Conflict if a claimed volume would get several writers
+    static void requireSingleWriter(View view, Service service, List<Action.RemoveClaim> released) {
+        var wanted = new ServiceVolumes(service.spec());
+        var rule =
+                new SingleWriterRule(
+                        wanted,
+                        view.service(service.id())
+                                .map(before ->
+                                        SingleWriterRule.lastRun(
+                                                before.spec(), before.previousSpec()))
+                                .orElse(null),
+                        () ->
+                                view.services().stream()
+                                        .map(other -> new ServiceVolumes(other.spec())),
+                        volume ->
+                                view.claim(volume).isPresent()
+                                        && released.stream()
+                                                .noneMatch(claim -> claim.volume().equals(volume)));
+        Optional<String> volume =
+                wanted.claimsByDefault() ? rule.findScaledUp() : rule.findViolation();
+        if (volume.isPresent()) {
+            throw new BeltException.Conflict(
+                    ControlProblem.SEVERAL_WRITERS,
+                    rule.describe(volume.get())
+                            + "; if they may share it, add the label "
+                            + rule.overlapLabel(volume.get()));
+        }
+    }
 
-private static boolean lists(ServiceSpec spec, String volume) {
+    private static boolean lists(ServiceSpec spec, String volume) {
         return new ServiceVolumes(spec).lists(volume);
     }
 }

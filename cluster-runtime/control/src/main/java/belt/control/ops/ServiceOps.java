@@ -104,7 +104,7 @@ public final class ServiceOps {
                     if (before.spec().mode().getClass() != spec.mode().getClass()) {
                         throw SwarmTexts.unsupported("service mode change is not allowed");
                     }
-                    
+
                     checkReferences(view, id, spec);
                     return fitting(
                             view,
@@ -271,8 +271,10 @@ public final class ServiceOps {
             actions.add(new Action.RequireNetworks(networks));
         }
         actions.addAll(ServiceClaims.created(view, service));
-        List<Action.RemoveClaim> released = releasesClaims ? ServiceClaims.released(view, service) : List.of();
-ServiceClaims.requireSingleWriter(view, service, released); actions.addAll(released);
+        List<Action.RemoveClaim> released =
+                releasesClaims ? ServiceClaims.released(view, service) : List.of();
+        ServiceClaims.requireSingleWriter(view, service, released);
+        actions.addAll(released);
         return actions.toArray(Action[]::new);
     }
 

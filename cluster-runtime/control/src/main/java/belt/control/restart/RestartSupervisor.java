@@ -9,9 +9,9 @@ import belt.control.slot.Timers;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.RestartPolicy;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
-import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,8 +122,9 @@ public final class RestartSupervisor {
         boolean due = !now.isBefore(start.at());
         boolean timedOut =
                 !now.isBefore(start.giveUp())
-                        && new ServiceVolumes(slots.service().spec()).inSlot(slot.key().number()).stream()
-                                .noneMatch(TaskVolume::isExclusive);
+                        && new ServiceVolumes(slots.service().spec())
+                                .inSlot(slot.key().number()).stream()
+                                        .noneMatch(TaskVolume::isExclusive);
         if (due && (timedOut || !oldOnesLeft(slots, slot))) {
             decisions.desire(slots, task.get(), TaskState.RUNNING);
         }

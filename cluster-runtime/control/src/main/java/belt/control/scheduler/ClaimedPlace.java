@@ -19,10 +19,12 @@ import java.util.Optional;
 record ClaimedPlace(List<String> volumes, List<VolumeClaim> claims, String obstacle) {
     static ClaimedPlace of(View view, ServiceSpec spec, long slot) {
         List<String> volumes =
-                new ServiceVolumes(spec).inSlot(slot).stream()
-                        .filter(each -> each.requestsClaim() || view.claim(each.name()).isPresent())
-                        .map(TaskVolume::name)
-                        .toList();
+                new ServiceVolumes(spec)
+                        .inSlot(slot).stream()
+                                .filter(each ->
+                                        each.requestsClaim() || view.claim(each.name()).isPresent())
+                                .map(TaskVolume::name)
+                                .toList();
         var claims = new ArrayList<VolumeClaim>();
         for (String volume : volumes) {
             Optional<VolumeClaim> stored = view.claim(volume);

@@ -48,7 +48,10 @@ public final class PlacementReport {
             List<ClaimedPlace> places =
                     view.tasksOf(service.id()).stream()
                             .filter(task -> task.number() == 0)
-                            .limit(new ServiceVolumes(service.spec()).isClaimable() ? Long.MAX_VALUE : 1)
+                            .limit(
+                                    new ServiceVolumes(service.spec()).isClaimable()
+                                            ? Long.MAX_VALUE
+                                            : 1)
                             .map(task -> ClaimedPlace.of(view, service.spec(), task.slot()))
                             .toList();
             table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));

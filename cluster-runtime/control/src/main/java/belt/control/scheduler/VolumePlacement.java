@@ -8,9 +8,9 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
-import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.store.View;
@@ -103,7 +103,8 @@ final class VolumePlacement {
                         .map(Service::spec)
                         .filter(other ->
                                 volumes.stream()
-                                        .anyMatch(volume -> new ServiceVolumes(other).follows(volume)))
+                                        .anyMatch(volume ->
+                                                new ServiceVolumes(other).follows(volume)))
                         .toList();
         List<Constraint> constraints =
                 sharing.stream()
@@ -146,10 +147,11 @@ final class VolumePlacement {
     /// Swarm. A single replica also waits for capacity there; one of several does so only while its predecessor stops.
     private Decision withoutClaims(View view, Task task) {
         List<String> data =
-                new ServiceVolumes(spec).inSlot(task.slot()).stream()
-                        .filter(each -> each.local() && !each.requestsClaim())
-                        .map(TaskVolume::name)
-                        .toList();
+                new ServiceVolumes(spec)
+                        .inSlot(task.slot()).stream()
+                                .filter(each -> each.local() && !each.requestsClaim())
+                                .map(TaskVolume::name)
+                                .toList();
         if (data.isEmpty()) {
             return new Decision.Anywhere();
         }

@@ -10,9 +10,9 @@ import belt.model.PortConfig;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskRuntime;
-import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.store.Store;
 import java.util.Collection;
@@ -145,11 +145,13 @@ public final class OrchestratorState {
     /// Whether the task of a slot writes to a claimed volume that it must not share with its replacement.
     public boolean hasExclusiveClaim(Service service, long slot) {
         return new ServiceVolumes(service.spec()).isClaimable()
-                && new ServiceVolumes(service.spec()).inSlot(slot).stream()
-                        .filter(TaskVolume::isExclusive)
-                        .anyMatch(each ->
-                                each.requestsClaim()
-                                        || store.read(view -> view.claim(each.name())).isPresent());
+                && new ServiceVolumes(service.spec())
+                        .inSlot(slot).stream()
+                                .filter(TaskVolume::isExclusive)
+                                .anyMatch(each ->
+                                        each.requestsClaim()
+                                                || store.read(view -> view.claim(each.name()))
+                                                        .isPresent());
     }
 
     /// The spec from which the task was created; the current one if the store no longer has it.

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.Json;
 import belt.model.ClusterSpec;
 import belt.model.FileKind;
 import belt.model.FileSpec;
@@ -62,5 +63,10 @@ public final class SpecCodec<T> {
     public Map<String, @Nullable Object> update(Map<?, ?> stored, UnaryOperator<T> change) {
         T before = decode(stored);
         return ThreeWayMerge.objects(stored, encode(before), encode(change.apply(before)));
+    }
+
+    /// The spec as JSON text, which is the same for equal specs.
+    public String toJson(T spec) {
+        return Json.compact(encode(spec));
     }
 }

@@ -5,7 +5,6 @@ import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
 import belt.core.yaml.YamlProblem;
-import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
 import belt.operations.workspace.invocation.Environment;

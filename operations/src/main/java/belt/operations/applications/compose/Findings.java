@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /// What a reading of compose files notes on its way.
 ///
-/// @param places see {@link belt.operations.workspace.file.Compose#places}
+/// @param places see {@link belt.operations.applications.compose.Compose#places}
 /// @param ignored keys that were given and that a stack does without
 /// @param unset variables without a value for which the files name no default
 /// @param unlikeStack what belt honours as `docker compose` does and `docker stack deploy` does not

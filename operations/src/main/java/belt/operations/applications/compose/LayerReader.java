@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
-import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package belt.operations.applications.compose;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Nearest;
-import belt.operations.workspace.file.Compose;
 import java.util.Map;
 import java.util.Set;
 

@@ -3,7 +3,6 @@ package belt.operations.applications.compose;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
-import belt.operations.workspace.file.Compose;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

@@ -2,15 +2,22 @@ package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import belt.core.yaml.YamlNode;
+import belt.model.ServiceSpec;
+import belt.spec.ServiceField;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/// Reads a service that is written with compose's keys outside of a compose file. Nothing is ignored there, and no variable is
+/// A service that is written with compose's keys outside of a compose file. Nothing is ignored there, and no variable is
 /// filled in.
-public final class SingleService {
-    private SingleService() {}
+///
+/// @param spec refers to the cluster's networks, volumes, secrets and configs by their own names
+/// @param fields those that the keys set, even to their defaults; the mode counts only if `deploy.mode` is set
+/// @param setsReplicas whether the keys set the number of replicas
+public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean setsReplicas) {
 
     public static List<String> keys() {
         return ServiceKeys.USED.keySet().stream()
@@ -20,9 +27,8 @@ public final class SingleService {
     }
 
     /// @param folder what its paths are relative to
-    /// @return its long form
     /// @throws BeltException.InvalidInput if a value is wrong, or would have no effect
-    public static JsonObject read(String name, YamlNode part, Path folder) {
+    public static SingleService read(String name, YamlNode part, Path folder) {
 
         var findings = Findings.none();
         var project =
@@ -43,6 +49,19 @@ public final class SingleService {
                     ComposeProblem.UNSUPPORTED,
                     "a service does without " + String.join(", ", findings.ignored()));
         }
-        return service;
+        var names =
+                new Namespace("", new Compose(JsonObject.empty(), findings.places(), List.of()));
+        ServiceSpec spec = new ServiceConverter(names, name, service).convert();
+        Set<ServiceField> fields = EnumSet.allOf(ServiceField.class);
+        fields.removeIf(field -> !sets(service, spec, field));
+        return new SingleService(spec, fields, service.has("deploy", "replicas"));
+    }
+
+    private static boolean sets(JsonObject service, ServiceSpec spec, ServiceField field) {
+        Object value = service.find(field.label().split("\\."));
+        return value instanceof String
+                || value instanceof Number
+                || value instanceof Boolean
+                || (field != ServiceField.NAME && field != ServiceField.MODE && field.isSet(spec));
     }
 }

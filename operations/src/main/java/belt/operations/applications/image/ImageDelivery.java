@@ -7,10 +7,11 @@ import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
+import belt.core.StopRequest;
 import belt.model.image.ClusterImage;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.invocation.Reporter;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Brings images into the cluster. Each ends on a manager under its name, so that every node can fetch it.
-public record ImageDelivery(Invocation invocation, Apis apis) {
+public record ImageDelivery(Apis apis, Reporter out, StopRequest stop, Polling polling) {
     /// Ends a request from within, at Ctrl-C.
     private static final class Stopped extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -80,8 +81,8 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
     private String buildOn(String node, ClusterClient client, BuildSource source)
             throws InterruptedException {
         String what = source.image().repository() + " on " + node;
-        invocation.out().say("building " + what);
-        var log = new BuildLog(invocation.out());
+        out.say("building " + what);
+        var log = new BuildLog(out);
         try {
             return stoppable(() ->
                     client.images()
@@ -138,16 +139,14 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
                         .flatMap(node -> apis.findMachine(node.hostname()).stream())
                         .map(apis::of)
                         .toList();
-        new AccessWiring(invocation)
-                .polling()
-                .require(
-                        "no manager has the name " + name,
-                        CoreProblem.DEADLINE,
-                        () -> {
-                            managers.forEach(each -> each.images().untag(name));
-                            return manager.images().list().stream()
-                                    .noneMatch(image -> image.names().contains(name));
-                        });
+        polling.require(
+                "no manager has the name " + name,
+                CoreProblem.DEADLINE,
+                () -> {
+                    managers.forEach(each -> each.images().untag(name));
+                    return manager.images().list().stream()
+                            .noneMatch(image -> image.names().contains(name));
+                });
     }
 
     private ClusterImage tag(ClusterImage image) throws InterruptedException {
@@ -184,7 +183,7 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
     }
 
     private void check() {
-        if (invocation.interrupts().requested() || Thread.currentThread().isInterrupted()) {
+        if (stop.requested() || Thread.currentThread().isInterrupted()) {
             throw new Stopped();
         }
     }

@@ -3,19 +3,19 @@ package belt.operations.applications.monitor;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
-import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.state.ClusterState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
 /// Its certificate, which only reads, and its random passwords are made once and kept in the cluster's folder.
@@ -56,12 +57,20 @@ public final class MonitorStack {
     private static final int MANAGERS = 3;
     private static final int PASSWORD_BYTES = 12;
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
+    private final Environment environment;
+    private final Supplier<ClusterKeys> clusterKeys;
     private final ClusterClient manager;
 
     /// @param manager the API to ask
-    public MonitorStack(ClusterContext clusterContext, ClusterClient manager) {
-        this.clusterContext = clusterContext;
+    public MonitorStack(
+            ClusterState cluster,
+            Environment environment,
+            Supplier<ClusterKeys> clusterKeys,
+            ClusterClient manager) {
+        this.cluster = cluster;
+        this.environment = environment;
+        this.clusterKeys = clusterKeys;
         this.manager = manager;
     }
 
@@ -73,7 +82,7 @@ public final class MonitorStack {
         if (database == Database.INFLUXDB) {
             manager.nodes().require(node);
         }
-        Path compose = clusterContext.environment().home().resolve(database.compose);
+        Path compose = environment.home().resolve(database.compose);
         var values =
                 new LinkedHashMap<String, String>(
                         database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb());
@@ -81,15 +90,14 @@ public final class MonitorStack {
         values.put("BELT_MONITOR_NODE", node);
         values.put("BELT_MONITOR_PORT", Integer.toString(port));
         values.put("BELT_MONITOR_DIGEST", digest(compose, values));
-        Environment environment = clusterContext.environment();
+        Environment filled = environment;
         for (Map.Entry<String, String> each : values.entrySet()) {
-            environment = environment.with(each.getKey(), each.getValue());
+            filled = filled.with(each.getKey(), each.getValue());
         }
-        return StackSpec.of(
+        return ProjectConverter.convert(
                 NAME,
-                ComposeReader.read(
-                        List.of(compose.toString()), environment.directory(), environment),
-                environment);
+                ComposeReader.read(List.of(compose.toString()), filled.directory(), filled),
+                filled);
     }
 
     /// The steps to that spec. What an earlier one had is removed at the end.
@@ -97,15 +105,10 @@ public final class MonitorStack {
         LiveStack live = LiveStack.of(manager);
         StackPlan plan = StackPlan.of(wanted, live, StackPlan.Leftovers.PRUNE);
         var steps = new ArrayList<>(plan.steps());
-        live.of(NAME)
-                .files()
-                .forEach((kind, files) -> {
-                    for (SharedFile file : files) {
-                        if (!wanted.files().getOrDefault(kind, Map.of()).containsKey(file.name())) {
-                            steps.add(new StackStep.RemoveFile(kind, file.id(), file.name()));
-                        }
-                    }
-                });
+        live.of(NAME).files().stream()
+                .filter(file -> wanted.findFile(file.spec().kind(), file.name()).isEmpty())
+                .map(StackStep.RemoveFile::new)
+                .forEach(steps::add);
         return new StackPlan(NAME, steps);
     }
 
@@ -133,8 +136,7 @@ public final class MonitorStack {
 
     private BeltException missing() {
         return new BeltException.NotFound(StackProblem.NOTHING, "the cluster has no monitor")
-                .withRemedy(
-                        "belt monitor up " + clusterContext.cluster().activeHost().orElse("NODE"));
+                .withRemedy("belt monitor up " + cluster.activeHost().orElse("NODE"));
     }
 
     /// The address for the leader's metrics once the stack has this database: the mesh on the leader's own node.
@@ -163,17 +165,15 @@ public final class MonitorStack {
     }
 
     private Map<String, String> forPrometheus() {
-        Path folder = clusterContext.cluster().folder();
-        var keys = new WorkspaceWiring(clusterContext).keys();
+        Path folder = cluster.folder();
+        ClusterKeys keys = clusterKeys.get();
         boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
         Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
         var values = new LinkedHashMap<String, String>();
         values.put("BELT_MONITOR_CA", keys.operatorCa().rootPem());
         if (needed) { // belongs to the certificate
-            clusterContext
-                    .cluster()
-                    .writePrivate(
-                            KEY, made.getOrDefault("key.pem", "").getBytes(StandardCharsets.UTF_8));
+            cluster.writePrivate(
+                    KEY, made.getOrDefault("key.pem", "").getBytes(StandardCharsets.UTF_8));
         }
         values.put("BELT_MONITOR_KEY", kept(KEY, ""));
         values.put("BELT_MONITOR_CERT", kept(CERTIFICATE, made.getOrDefault("cert.pem", "")));
@@ -185,7 +185,7 @@ public final class MonitorStack {
     }
 
     private boolean writes() {
-        return clusterContext.access().writes();
+        return cluster.access().writes();
     }
 
     private static String password() {
@@ -196,9 +196,9 @@ public final class MonitorStack {
 
     /// A file's content, and from now on this one if there is none yet.
     private String kept(String file, String otherwise) {
-        Path path = clusterContext.cluster().folder().resolve(file);
+        Path path = cluster.folder().resolve(file);
         if (!otherwise.isEmpty() && writes() && !Files.exists(path)) {
-            clusterContext.cluster().writePrivate(file, otherwise.getBytes(StandardCharsets.UTF_8));
+            cluster.writePrivate(file, otherwise.getBytes(StandardCharsets.UTF_8));
         }
         return Files.exists(path) ? text(path) : "not-made-yet"; // in a plan
     }

@@ -1,13 +1,14 @@
 package belt.operations.applications.monitor;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.SharedFile;
+import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.model.FileKind;
+import belt.model.FileSpec;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -56,15 +57,12 @@ public record PushAddress(ClusterClient manager) {
             String name = SECRET + RandomId.next();
             changes.files()
                     .create(
-                            SharedFile.Kind.SECRET,
-                            JsonObject.empty()
-                                    .put(name, "Name")
-                                    .put(Map.of(LABEL, ""), "Labels")
-                                    .put(
-                                            Base64.getEncoder()
-                                                    .encodeToString(
-                                                            url.getBytes(StandardCharsets.UTF_8)),
-                                            "Data"));
+                            new FileSpec(
+                                    FileKind.SECRET,
+                                    name,
+                                    Map.of(LABEL, ""),
+                                    "",
+                                    Bytes.of(url.getBytes(StandardCharsets.UTF_8))));
             label = SecretWords.redacted(url) + "#" + name;
         }
         changes.cluster().setLabel(LABEL, label);

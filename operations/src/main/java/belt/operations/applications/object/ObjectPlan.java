@@ -4,7 +4,9 @@ import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
+import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
@@ -13,8 +15,6 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.workspace.file.Compose;
-import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
@@ -35,13 +35,15 @@ public record ObjectPlan(
 
     /// Compares them with a cluster. Nodes that it does not have are named and left out.
     public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
-        var spec =
-                new StackSpec(
-                        "",
-                        new Compose(JsonObject.empty(), Map.of(), List.of()),
-                        objects.networks(),
-                        Map.of(),
-                        objects.services());
+        var networks = new LinkedHashMap<String, NetworkSpec>();
+        objects.networks()
+                .forEach((name, body) ->
+                        networks.put(name, SpecCodec.NETWORK.decode(body.members())));
+        var services = new LinkedHashMap<String, ServiceSpec>();
+        objects.services()
+                .forEach((name, body) ->
+                        services.put(name, SpecCodec.SERVICE.decode(body.members())));
+        var spec = StackSpec.ofObjects(networks, services);
         StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, JsonObject>();
         var changes = new ArrayList<PlannedChange>();
@@ -78,9 +80,9 @@ public record ObjectPlan(
     /// What new constraints, labels and availabilities do to tasks and their data.
     public Relocation relocation(ClusterClient client) {
         if (nodes.isEmpty()) {
-            return Forecast.ofServices(client, stack.updates());
+            return stack.relocation(client);
         }
-        Forecast forecast = Forecast.of(client).changeServices(stack.updates());
+        Forecast forecast = stack.applyTo(Forecast.of(client));
         nodes.forEach((name, wanted) -> {
             NodeSummary node = client.nodes().require(name);
             forecast.change(node, over(node.spec(), wanted));
@@ -95,8 +97,8 @@ public record ObjectPlan(
     }
 
     /// Does it.
-    public void run(Invocation invocation, Apis apis) throws InterruptedException {
-        new StackRun(invocation, apis).run(stack);
+    public void run(StackRun run, Apis apis) throws InterruptedException {
+        stack.execute(run);
         ClusterClient changes = apis.manager().client();
         nodes.forEach((name, wanted) -> changes.nodes().change(name, spec -> over(spec, wanted)));
     }

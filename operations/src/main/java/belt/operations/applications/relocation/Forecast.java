@@ -2,9 +2,7 @@ package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
@@ -12,8 +10,9 @@ import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.VolumeIdentity;
-import belt.spec.json.SpecCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,7 +89,7 @@ public final class Forecast {
 
         for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
-            scheduling.put(service.id(), service.spec());
+            scheduling.put(service.id(), service.typedSpec());
         }
         claims = new ForecastClaims(client.volumes().claims(), services.values());
     }
@@ -147,7 +146,7 @@ public final class Forecast {
     }
 
     /// A service is created.
-    public Forecast addService(JsonObject spec) {
+    public Forecast addService(ServiceSpec spec) {
         changed.addAll(claims.put(spec));
         return this;
     }
@@ -183,11 +182,11 @@ public final class Forecast {
     }
 
     /// A service gets another spec.
-    public Forecast changeService(String id, UnaryOperator<JsonObject> change) {
+    public Forecast changeService(String id, UnaryOperator<ServiceSpec> change) {
         ServiceSummary service = services.get(id);
         if (service != null) {
             Placement before = scheduling.of(id);
-            JsonObject spec = change.apply(service.spec());
+            ServiceSpec spec = change.apply(service.typedSpec());
             scheduling.put(id, spec);
             changed.addAll(claims.put(spec));
             if (!before.equals(scheduling.of(id))) {
@@ -406,7 +405,7 @@ public final class Forecast {
         for (TaskSummary task : tasks.live(node.key())) {
             ServiceSummary service = services.get(task.serviceId());
             if (service != null
-                    && !service.mode().startsWith("global")
+                    && !service.typedSpec().mode().isPerNode()
                     && (drained.contains(node.key())
                             || !scheduling.of(service.id()).allows(node))) {
                 evicted.computeIfAbsent(service, _ -> new ArrayList<>()).add(task);
@@ -453,8 +452,7 @@ public final class Forecast {
     }
 
     private static boolean neverRestarts(ServiceSummary service) {
-        return service.mode().equals("replicated")
-                && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none");
+        return service.typedSpec().replicated() && service.typedSpec().task().restart().isNever();
     }
 
     /// The constraint that the fewest of these nodes meet.
@@ -489,7 +487,7 @@ public final class Forecast {
                             .toList();
             own.forEach(task -> leaveData(service, task, node));
             Placement placement = scheduling.of(service.id());
-            if (!service.mode().equals("replicated")
+            if (!service.typedSpec().replicated()
                     || placement.constraints().isEmpty()
                     || !placement.allows(node)) {
                 continue;
@@ -577,7 +575,7 @@ public final class Forecast {
     /// What new specs of services do to their data. Reads nothing unless one of them keeps data on its nodes.
     ///
     /// @param specs service's id → its new spec
-    public static Relocation ofServices(ClusterClient client, Map<String, JsonObject> specs) {
+    public static Relocation ofServices(ClusterClient client, Map<String, ServiceSpec> specs) {
         if (specs.values().stream().noneMatch(Forecast::keepsData)) {
             return Relocation.NONE;
         }
@@ -585,14 +583,14 @@ public final class Forecast {
     }
 
     /// @param specs service's id → its new spec
-    public Forecast changeServices(Map<String, JsonObject> specs) {
+    public Forecast changeServices(Map<String, ServiceSpec> specs) {
         specs.forEach((id, spec) -> changeService(id, _ -> spec));
         return this;
     }
 
     /// Whether the tasks of a service have data on their nodes.
-    public static boolean keepsData(JsonObject spec) {
-        return !LocalMount.in(SpecCodec.SERVICE.decode(spec.members()).task()).isEmpty()
+    public static boolean keepsData(ServiceSpec spec) {
+        return !LocalMount.in(spec.task()).isEmpty()
                 || !new ServiceVolumes(spec).listed().isEmpty();
     }
 }

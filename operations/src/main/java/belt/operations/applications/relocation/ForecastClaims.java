@@ -1,9 +1,10 @@
 package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +23,14 @@ final class ForecastClaims {
 
     ForecastClaims(List<ClaimSummary> stored, Collection<ServiceSummary> services) {
         stored.forEach(claim -> claims.put(claim.volume(), claim));
-        services.forEach(each -> before.put(each.name(), new ServiceVolumes(each.spec())));
+        services.forEach(each -> before.put(each.name(), new ServiceVolumes(each.typedSpec())));
         after.putAll(before);
     }
 
     /// Creates or updates a service. Like the leader, this releases a claim when the last service stops listing it.
     ///
     /// @return the ids of the nodes that have its volumes
-    List<String> put(JsonObject spec) {
+    List<String> put(ServiceSpec spec) {
         var service = new ServiceVolumes(spec);
         ServiceVolumes former = after.put(service.service(), service);
         if (former != null) {

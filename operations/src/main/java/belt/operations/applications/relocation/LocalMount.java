@@ -4,6 +4,7 @@ import belt.client.ClaimSummary;
 import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
 import belt.model.Mount;
+import belt.model.ServiceVolumes;
 import belt.model.TaskSpec;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ public record LocalMount(String type, String source) {
 
     /// Those of a service that stay behind when its claimed volumes move.
     public static List<LocalMount> unclaimed(ServiceSummary service, List<ClaimSummary> claims) {
-        var volumes = new ServiceVolumes(service.spec());
+        var volumes = new ServiceVolumes(service.typedSpec());
         return in(service.typedSpec().task()).stream()
                 .filter(mount -> {
                     String name = ClaimLabel.forService(mount.source(), service.name());

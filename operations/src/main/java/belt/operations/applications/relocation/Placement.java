@@ -1,12 +1,9 @@
 package belt.operations.applications.relocation;
 
-import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceField;
 import belt.model.GenericResource;
 import belt.model.Resources;
-import belt.spec.json.Fields;
-import belt.spec.json.TaskSpecJson;
+import belt.model.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,21 +21,18 @@ record Placement(
         List<String> hostPorts,
         long maxReplicas) {
     /// @param spec a service's
-    static Placement of(JsonObject spec) {
+    static Placement of(ServiceSpec spec) {
         return new Placement(
-                spec.texts(ServiceField.CONSTRAINTS.path()),
-                amounts(spec.object(ServiceField.RESERVATIONS.path())),
+                spec.constraints(),
+                amounts(spec.task().reservations()),
                 PublishedPort.in(spec).stream()
                         .filter(port -> port.host() && port.published() != 0)
                         .map(PublishedPort::key)
                         .toList(),
-                spec.number(ServiceField.MAX_REPLICAS.path()));
+                spec.task().placement().maxReplicas());
     }
 
-    /// The API's resources by the names that messages use.
-    private static Map<String, Long> amounts(JsonObject resources) {
-        return amounts(TaskSpecJson.reservations(Fields.ofResponse(resources.members())));
-    }
+    /// Resources by the names that messages use.
 
     static Map<String, Long> amounts(Resources resources) {
         var amounts = new TreeMap<String, Long>();

@@ -3,11 +3,11 @@ package belt.operations.applications.relocation;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.model.Availability;
 import belt.model.TaskState;
+import belt.operations.applications.service.Convergence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class Room {
         this.scheduling = new Scheduling(client, tasks);
         for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
-            scheduling.put(service.id(), service.spec());
+            scheduling.put(service.id(), service.typedSpec());
         }
     }
 
@@ -132,7 +132,7 @@ public final class Room {
     }
 
     private static boolean isGlobal(ServiceSummary service) {
-        return service.mode().startsWith("global");
+        return service.typedSpec().mode().isPerNode();
     }
 
     /// Puts waiting tasks on new machines, beside the tasks of global services.
@@ -151,7 +151,7 @@ public final class Room {
                         fresh.memoryBytes());
         List<Placement> everywhere =
                 services.values().stream()
-                        .filter(each -> each.mode().equals("global"))
+                        .filter(each -> each.typedSpec().global())
                         .map(each -> scheduling.of(each.id()))
                         .filter(each -> each.allows(node))
                         .toList();
@@ -211,7 +211,7 @@ public final class Room {
         Stream<LocalMount> resting =
                 services.values().stream()
                         .filter(service ->
-                                service.mode().equals("replicated")
+                                service.typedSpec().replicated()
                                         && service.desired() == 0
                                         && scheduling.of(service.id()).allows(PlannedNode.of(node)))
                         .flatMap(service -> LocalMount.unclaimed(service, claims).stream());
@@ -251,7 +251,7 @@ public final class Room {
         return tasks.live(node.id()).stream()
                 .filter(task ->
                         services.containsKey(task.serviceId())
-                                && !service(task.serviceId()).mode().equals("global"))
+                                && !service(task.serviceId()).typedSpec().global())
                 .toList();
     }
 
@@ -279,9 +279,9 @@ public final class Room {
     /// A job would begin again, and a service that runs nowhere else would be interrupted.
     private boolean mayMove(TaskSummary task, List<TaskSummary> ofNode) {
         ServiceSummary service = service(task.serviceId());
-        return service.mode().equals("replicated")
-                && !service.spec().text(ServiceField.RESTART.path("Condition")).equals("none")
-                && !service.updateState().matches("updating|rollback_started")
+        return service.typedSpec().replicated()
+                && !service.typedSpec().task().restart().isNever()
+                && !Convergence.isUpdating(service)
                 && service.running()
                         > ofNode.stream()
                                 .filter(each -> each.serviceId().equals(service.id()))

@@ -1,11 +1,11 @@
 package belt.operations.applications.relocation;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeVerdict;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class Scheduling {
         this.tasks = tasks;
     }
 
-    void put(String service, JsonObject spec) {
+    void put(String service, ServiceSpec spec) {
         placements.put(service, Placement.of(spec));
     }
 

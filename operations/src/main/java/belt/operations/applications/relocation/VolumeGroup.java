@@ -6,6 +6,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
+import belt.model.ServiceVolumes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -98,7 +99,7 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
     public Optional<NodeSummary> findNode(ClusterClient manager) {
         var others = new HashMap<String, Placement>();
         for (ServiceSummary service : manager.services().list()) {
-            Placement placement = Placement.of(service.spec());
+            Placement placement = Placement.of(service.typedSpec());
             if (placement.needsRoom() && !serviceNames().contains(service.name())) {
                 others.put(service.id(), placement);
             }

@@ -2,7 +2,6 @@ package belt.operations.applications.route;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.Deadline;
@@ -159,8 +158,8 @@ public final class RouteStates {
 
     private RouteState secured(String service, Route route, ServiceSummary running) {
         Set<String> shown =
-                running.spec().objects(ServiceField.container("Secrets")).stream()
-                        .map(each -> each.text("SecretID"))
+                running.typedSpec().container().secrets().stream()
+                        .map(FileReference::id)
                         .collect(Collectors.toSet());
         Optional<Instant> expires =
                 certificates.stream()

@@ -2,22 +2,25 @@ package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.model.NodeState;
+import belt.model.RestartCondition;
 import belt.model.TaskState;
+import belt.model.UpdateConfig;
+import belt.model.UpdateStatus;
 import belt.model.state.GroupStatus;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
 import belt.operations.applications.group.StoredGroups;
-import belt.operations.workspace.invocation.Invocation;
+import belt.spec.ServiceDefaults;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
 public final class Convergence {
-    private static final Duration MONITOR = Duration.ofSeconds(5);
 
     /// How long the controller of groups may take to begin with machines for tasks that find no node.
     private static final Duration CONTROLLER = Duration.ofSeconds(15);
@@ -58,12 +60,14 @@ public final class Convergence {
         }
     }
 
-    private final Invocation invocation;
+    private final Polling polling;
+    private final InstantSource clock;
     private final Apis apis;
 
     /// @param apis finds a manager for every poll: the previous one may be gone
-    public Convergence(Invocation invocation, Apis apis) {
-        this.invocation = invocation;
+    public Convergence(Apis apis, Polling polling, InstantSource clock) {
+        this.polling = polling;
+        this.clock = clock;
         this.apis = apis;
     }
 
@@ -79,23 +83,21 @@ public final class Convergence {
         if (!unchanged) {
             progress.expect(services.size());
         }
-        Instant now = invocation.environment().clock().instant();
+        Instant now = clock.instant();
         var waits =
                 services.stream()
                         .map(name -> new Wait(name, unchanged ? now : Instant.MIN))
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean converged =
-                new AccessWiring(invocation)
-                        .polling()
-                        .until(() -> {
-                            ClusterClient client = apis.manager().client();
-                            for (var each = waits.iterator(); each.hasNext(); ) {
-                                if (each.next().isOver(client, progress)) {
-                                    each.remove();
-                                }
-                            }
-                            return waits.isEmpty();
-                        });
+                polling.until(() -> {
+                    ClusterClient client = apis.manager().client();
+                    for (var each = waits.iterator(); each.hasNext(); ) {
+                        if (each.next().isOver(client, progress)) {
+                            each.remove();
+                        }
+                    }
+                    return waits.isEmpty();
+                });
         if (!converged) {
             waits.forEach(wait -> progress.failed(wait.name, wait.last.text()));
             Wait first = waits.getFirst();
@@ -113,28 +115,30 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void await(Dependency dependency, boolean changed) throws InterruptedException {
         var wait = new Wait(dependency.service(), Instant.MAX);
-        new AccessWiring(invocation)
-                .polling()
-                .require(
-                        dependency.text(),
-                        CoreProblem.DEADLINE,
-                        () -> {
-                            ClusterClient client = apis.manager().client();
-                            ServiceSummary now = client.services().require(dependency.service());
-                            if (changed && now.updateState().startsWith("rollback")) {
-                                var problem =
-                                        new BeltException.OperationFailed(
-                                                ServiceProblem.DOES_NOT_RUN,
-                                                "the update of " + now.name() + " was rolled back");
-                                Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
-                                throw problem.withRemedy("belt why " + now.name());
-                            }
-                            return dependency.condition() == Dependency.Condition.SERVICE_STARTED
-                                            && tasks(client, now).stream()
-                                                    .anyMatch(
-                                                            task -> STARTED.contains(task.state()))
-                                    || wait.isOver(client, Progress.NONE);
-                        });
+        polling.require(
+                dependency.text(),
+                CoreProblem.DEADLINE,
+                () -> {
+                    ClusterClient client = apis.manager().client();
+                    ServiceSummary now = client.services().require(dependency.service());
+                    if (changed
+                            && hasUpdateState(
+                                    now,
+                                    UpdateStatus.State.ROLLBACK_STARTED,
+                                    UpdateStatus.State.ROLLBACK_PAUSED,
+                                    UpdateStatus.State.ROLLBACK_COMPLETED)) {
+                        var problem =
+                                new BeltException.OperationFailed(
+                                        ServiceProblem.DOES_NOT_RUN,
+                                        "the update of " + now.name() + " was rolled back");
+                        Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
+                        throw problem.withRemedy("belt why " + now.name());
+                    }
+                    return dependency.condition() == Dependency.Condition.SERVICE_STARTED
+                                    && tasks(client, now).stream()
+                                            .anyMatch(task -> STARTED.contains(task.state()))
+                            || wait.isOver(client, Progress.NONE);
+                });
     }
 
     /// Waits for the end of a job's present run, also if it has a schedule.
@@ -142,17 +146,15 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void awaitRun(String job) throws InterruptedException {
         var wait = new Wait(job, Instant.MAX);
-        new AccessWiring(invocation)
-                .polling()
-                .require(
-                        job + " has completed",
-                        CoreProblem.DEADLINE,
-                        () -> {
-                            ClusterClient client = apis.manager().client();
-                            ServiceSummary now = client.services().require(job);
-                            return wait.isDone(
-                                    client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
-                        });
+        polling.require(
+                job + " has completed",
+                CoreProblem.DEADLINE,
+                () -> {
+                    ClusterClient client = apis.manager().client();
+                    ServiceSummary now = client.services().require(job);
+                    return wait.isDone(
+                            client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
+                });
     }
 
     /// Waiting for one service.
@@ -196,11 +198,11 @@ public final class Convergence {
             }
             last = count(client, now, sample);
             // an update that had paused before is no failure once all tasks run as the spec says
-            pausedBefore &= now.updateState().equals("paused");
+            pausedBefore &= hasUpdateState(now, UpdateStatus.State.PAUSED);
             if (!pausedBefore || !last.complete()) {
                 checkUpdate(client, now);
             }
-            boolean complete = last.complete() && !updating(now);
+            boolean complete = last.complete() && !isUpdating(now);
             if (complete && !last.since().plus(monitor(now)).isAfter(begun)) {
                 return true;
             }
@@ -212,7 +214,7 @@ public final class Convergence {
                     name,
                     complete
                             ? "verifying that it stays so"
-                            : (updating(now) ? "updating: " : "") + last.text());
+                            : (isUpdating(now) ? "updating: " : "") + last.text());
             if (!complete) {
                 endIfStalled(client, now, tasks, progress);
             }
@@ -226,8 +228,7 @@ public final class Convergence {
                 progress.done(name, run.text());
                 return true;
             }
-            if (run.failed()
-                    && now.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
+            if (run.failed() && now.typedSpec().task().restart().isNever()) {
                 progress.failed(name, run.error());
                 throw Stalled.problem(
                         client, name, new StallDetector.Stall(run.error(), run.open()));
@@ -242,7 +243,7 @@ public final class Convergence {
                 ServiceSummary now,
                 List<TaskSummary> tasks,
                 Progress progress) {
-            stalls.look(tasks, restartDelay(now), invocation.environment().clock().instant())
+            stalls.look(tasks, now.typedSpec().task().restart().delayOrDefault(), clock.instant())
                     // a new leader places no task on nodes that have not found it yet
                     .filter(stall ->
                             !stall.attempts().isEmpty()
@@ -258,7 +259,7 @@ public final class Convergence {
         }
 
         private boolean machinesMayCome(ClusterClient client) {
-            Instant now = invocation.environment().clock().instant();
+            Instant now = clock.instant();
             GroupStatus status = StoredGroups.of(client).status();
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
@@ -291,24 +292,30 @@ public final class Convergence {
     }
 
     private static Duration monitor(ServiceSummary service) {
-        long nanos = service.document().number("Spec", "UpdateConfig", "Monitor");
-        return nanos > 0 ? Duration.ofNanos(nanos) : MONITOR;
+        return Optional.ofNullable(service.typedSpec().update())
+                .map(UpdateConfig::monitor)
+                .filter(Duration::isPositive)
+                .orElse(ServiceDefaults.MONITOR);
     }
 
-    private static Duration restartDelay(ServiceSummary service) {
-        String[] path = ServiceField.RESTART.path("Delay");
-        return service.spec().has(path) ? Duration.ofNanos(service.spec().number(path)) : MONITOR;
+    private static boolean hasUpdateState(ServiceSummary service, UpdateStatus.State... states) {
+        return service.updateStatus()
+                .map(UpdateStatus::state)
+                .filter(List.of(states)::contains)
+                .isPresent();
     }
 
-    private static boolean updating(ServiceSummary service) {
-        return service.updateState().equals("updating")
-                || service.updateState().equals("rollback_started");
+    /// Whether an update or a rollback is in progress.
+    public static boolean isUpdating(ServiceSummary service) {
+        return hasUpdateState(
+                service, UpdateStatus.State.UPDATING, UpdateStatus.State.ROLLBACK_STARTED);
     }
 
     private static void checkUpdate(ClusterClient client, ServiceSummary service) {
-        String state = service.updateState();
-        if (state.equals("paused") || state.equals("rollback_paused")) {
-            String what = state.equals("paused") ? "update" : "rollback";
+        if (hasUpdateState(
+                service, UpdateStatus.State.PAUSED, UpdateStatus.State.ROLLBACK_PAUSED)) {
+            String what =
+                    hasUpdateState(service, UpdateStatus.State.PAUSED) ? "update" : "rollback";
             var problem =
                     new BeltException.OperationFailed(
                             ServiceProblem.UPDATE_PAUSED,
@@ -317,7 +324,7 @@ public final class Convergence {
                                     + " of "
                                     + service.name()
                                     + " is paused: "
-                                    + service.updateMessage());
+                                    + service.updateStatus().orElseThrow().message());
             Stalled.lastFailure(client, service).ifPresent(problem::withDetail);
             throw problem.withRemedy("belt service ps " + service.name());
         }
@@ -354,8 +361,7 @@ public final class Convergence {
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.EPOCH);
         boolean mayEnd =
-                Set.of("none", "on-failure")
-                        .contains(service.spec().text(ServiceField.RESTART.path("Condition")));
+                service.typedSpec().task().restart().conditionOrDefault() != RestartCondition.ANY;
         long ended =
                 (mayEnd ? sample.omitted(TaskState.COMPLETE, TaskState.SHUTDOWN) : 0)
                         + bySlot.values().stream()
@@ -387,7 +393,7 @@ public final class Convergence {
             ServiceSummary service,
             Map<String, TaskSummary> bySlot,
             long ended) {
-        if (!service.mode().equals("global")) {
+        if (!service.typedSpec().global()) {
             return service.desired();
         }
         if (bySlot.isEmpty()) {

@@ -2,8 +2,8 @@ package belt.operations.applications.service;
 
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.ServiceMode;
 import belt.model.TaskState;
-import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
@@ -24,11 +24,11 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
 
     /// @param tasks all of the service's present version
     static JobRun of(ServiceSummary service, List<TaskSummary> tasks) {
-        long run = service.document().number("JobStatus", "JobIteration", "Index");
+        long run = service.jobIteration();
         var places = new HashMap<String, Boolean>();
         List<TaskSummary> present =
                 tasks.stream().filter(task -> task.jobIteration() == run).toList();
-        boolean global = service.mode().equals("global-job");
+        boolean global = service.typedSpec().mode().isPerNode();
         present.forEach(task -> places.merge(place(task, global), done(task), Boolean::logicalOr));
         List<TaskSummary> open =
                 present.stream().filter(task -> !isDone(places, place(task, global))).toList();
@@ -48,10 +48,7 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
                 .map(schedule ->
                         "next run at "
                                 + NEXT.format(
-                                        schedule.after(
-                                                        Instant.parse(
-                                                                service.document()
-                                                                        .text("UpdatedAt")))
+                                        schedule.after(service.updatedAt())
                                                 .atZone(schedule.zone())));
     }
 
@@ -69,9 +66,8 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
     }
 
     private static long wanted(ServiceSummary service, int places) {
-        String[] path = {"Spec", "Mode", "ReplicatedJob", "TotalCompletions"};
-        if (service.mode().equals("replicated-job")) {
-            return service.document().has(path) ? service.document().number(path) : 1;
+        if (service.typedSpec().mode() instanceof ServiceMode.ReplicatedJob job) {
+            return job.totalCompletions();
         }
         return places == 0 ? -1 : places;
     }

@@ -9,7 +9,9 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.ServiceSpec;
 import belt.operations.workspace.state.StateProblem;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -155,5 +157,10 @@ public enum ResourceKind {
             }
         }
         return whole;
+    }
+
+    public static ServiceSpec withFileIds(ClusterClient client, ServiceSpec spec) {
+        return SpecCodec.SERVICE.decode(
+                withFileIds(client, JsonObject.of(SpecCodec.SERVICE.encode(spec))).members());
     }
 }

@@ -5,6 +5,8 @@ import belt.core.ProblemCode;
 /// Reasons why a service does not match its spec.
 public enum ServiceProblem implements ProblemCode {
     NO_ROOM("upgrade.no-room", "Add a node, or upgrade fewer at once with --batch"),
+    VOLUME_MOVING(
+            "service.volume-moving", "Wait for the move to finish, then run the command again"),
     DOES_NOT_RUN(
             "service.does-not-run",
             "Read the tasks' errors with belt service ps NAME, then update the service or the nodes"),

@@ -2,12 +2,11 @@ package belt.operations.applications.stack;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
+import belt.model.ServiceSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Which parts of a service the last `up` set: the file may change or remove those, anything set by hand stays. Stored
 /// in a label of the service, names without values.
@@ -27,22 +26,13 @@ public record AppliedService(
     public static final String LABEL = "belt.yaml.applied";
 
     /// What a file sets with these keys.
-    public static AppliedService of(Set<String> keys, ServiceDocument service) {
+    public static AppliedService of(Set<String> keys, ServiceSpec service) {
         return new AppliedService(
                 keys,
-                service.env().stream().map(AppliedService::name).collect(Collectors.toSet()),
-                service.labels().keySet(),
-                service.ports().stream().map(PublishedPort::toString).collect(Collectors.toSet()),
-                constraints(service.constraints()));
-    }
-
-    private static Set<String> constraints(List<String> rules) {
-        return rules.stream().map(AppliedService::withoutBlanks).collect(Collectors.toSet());
-    }
-
-    /// `node.role == worker` and `node.role==worker` are one rule.
-    static String withoutBlanks(String rule) {
-        return rule.replace(" ", "");
+                EntryField.ENV.names(service),
+                EntryField.LABELS.names(service),
+                EntryField.PORTS.names(service),
+                EntryField.CONSTRAINTS.names(service));
     }
 
     /// Reads the label's value.
@@ -79,11 +69,5 @@ public record AppliedService(
 
     private static List<String> sorted(Set<String> names) {
         return names.stream().sorted().toList();
-    }
-
-    /// The name in `NAME=VALUE`.
-    static String name(String variable) {
-        int equals = variable.indexOf('=');
-        return equals < 0 ? variable : variable.substring(0, equals);
     }
 }

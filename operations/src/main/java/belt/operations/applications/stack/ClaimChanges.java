@@ -4,8 +4,8 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,7 +60,7 @@ record ClaimChanges(ClusterClient manager) {
     /// Removes a claim that no service lists. The leader releases the others when their services are updated.
     void release(String volume) {
         if (manager.services().list().stream()
-                .noneMatch(each -> new ServiceVolumes(each.spec()).lists(volume))) {
+                .noneMatch(each -> new ServiceVolumes(each.typedSpec()).lists(volume))) {
             manager.volumes().claims().stream()
                     .filter(claim -> claim.volume().equals(volume))
                     .forEach(manager.volumes()::removeClaim);

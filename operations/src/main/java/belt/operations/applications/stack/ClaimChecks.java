@@ -1,11 +1,16 @@
 package belt.operations.applications.stack;
 
 import belt.core.BeltException;
+import belt.core.ShellWords;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.SingleWriterRule;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Refuses a deployment whose claims would hide data, stop a service or give a volume a second writer.
@@ -101,13 +106,13 @@ record ClaimChecks(VolumeState state) {
     ///
     /// @param others the services that the deployment leaves as they are
     void requireNoPredecessor(
-            ServiceVolumes service, ServiceVolumes.Mount mount, List<ServiceVolumes> others) {
-        String stack = service.spec().text("Labels", StackSpec.LABEL);
+            ServiceVolumes service, ServiceVolumes.VolumeMount mount, List<ServiceVolumes> others) {
+        String stack = service.spec().labels().getOrDefault(StackSpec.LABEL, "");
         if (stack.isEmpty() || state.findService(service.service()).isPresent()) {
             return;
         }
         for (ServiceVolumes other : others) {
-            if (LiveStack.belongs(other.spec().textMap("Labels"), stack)
+            if (LiveStack.belongs(other.spec().labels(), stack)
                     && !other.isJob()
                     && other.maxTasks() > 0
                     && other.mounts().contains(mount)) {
@@ -125,24 +130,72 @@ record ClaimChecks(VolumeState state) {
 
     /// The leader refuses this too, but only when the deployment reaches the service.
     ///
-    /// @param all the services after the deployment
-    void requireSingleWriter(ServiceVolumes service, String volume, Stream<ServiceVolumes> all) {
-        if (service.spec().has("Labels", ClaimRequest.MARK)
-                && service.maxTasks() > 1
-                && !ServiceVolumes.isPerSlot(volume)
-                && state.findService(service.service())
-                        .filter(live -> live.maxTasks() == 1)
-                        .isPresent()
-                && all.filter(other -> !other.service().equals(service.service()) && !other.isJob())
-                        .flatMap(other -> other.mounts().stream())
-                        .noneMatch(mount -> mount.writable() && mount.volume().equals(volume))) {
-            throw new BeltException.Refused(
-                            StackProblem.CLAIM,
-                            "several replicas of %s would write volume %s at the same time, which corrupts a database"
-                                    .formatted(service.service(), volume))
-                    .withDetail(
-                            "nothing was changed. If they may share the files, set x-belt: {overlap: true} on the volume; if it is a cache, set x-belt: {claim: false}");
+    /// @param claimed the volumes that are claimed after the deployment
+    void requireSingleWriter(ServiceVolumes service, ClaimRequest request, Set<String> claimed) {
+        ServiceVolumes lastRun = state.findLastRun(service.service()).orElse(null);
+        // the services of a cluster file get their mark when they are sent
+        boolean marked =
+                request.claiming().contains(service.service())
+                        || (lastRun != null && lastRun.claimsByDefault());
+        var rule =
+                new SingleWriterRule(
+                        marked
+                                ? new ServiceVolumes(
+                                        service.spec()
+                                                .withLabel(
+                                                        ClaimRequest.MARK, ClaimRequest.BY_DEFAULT))
+                                : service,
+                        lastRun,
+                        () ->
+                                Stream.concat(
+                                        request.services().stream(),
+                                        request.others(state).stream()),
+                        volume -> claimed.contains(volume) && state.claims().containsKey(volume));
+        Optional<String> volume = rule.findViolation();
+        if (volume.isPresent()) {
+            throw severalWriters(rule, volume.get(), request.origin());
         }
+    }
+
+    private static BeltException severalWriters(
+            SingleWriterRule rule, String volume, ClaimRequest.Origin origin) {
+        var problem =
+                new BeltException.Refused(StackProblem.SEVERAL_WRITERS, rule.describe(volume));
+        String advice = "nothing was changed. If they may share the files, ";
+        String label = rule.overlapLabel(volume);
+        ServiceSpec spec = rule.wanted().spec();
+        return switch (origin) {
+            case COMPOSE ->
+                    problem.withDetail(
+                            advice
+                                    + "set x-belt: {overlap: true} on the volume; if it is a cache, set x-belt: {claim: false}");
+            case CLUSTER_FILE ->
+                    problem.withDetail(
+                            advice
+                                    + "add "
+                                    + label.replaceFirst("=", ": ")
+                                    + " to the service's labels");
+            case COMMAND ->
+                    rule.lastRun() == null
+                            ? problem.withDetail(advice + "add --label " + label)
+                            : problem.withDetail(
+                                            advice
+                                                    + "allow that with an update"
+                                                    + (spec.labels().containsKey(StackSpec.LABEL)
+                                                            ? ", and set x-belt: {overlap: true} on the volume in the compose file"
+                                                            : ""))
+                                    .withRemedy(
+                                            ShellWords.join(
+                                                    List.of(
+                                                            "belt",
+                                                            "service",
+                                                            "update",
+                                                            "--label-add",
+                                                            label,
+                                                            "--replicas",
+                                                            Long.toString(spec.replicas()),
+                                                            spec.name())));
+        };
     }
 
     /// Warns when a directory gets another volume, as after a volume was renamed in the file.

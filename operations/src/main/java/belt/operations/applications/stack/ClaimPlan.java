@@ -1,8 +1,9 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
-import belt.operations.applications.relocation.ServiceVolumes;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.UpdateOrder;
 import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
@@ -20,13 +21,10 @@ import java.util.stream.Stream;
 /// @param steps to carry out before services are created or updated
 /// @param notices warnings for the operator
 public record ClaimPlan(
-        Map<String, JsonObject> specs, List<StackStep> steps, List<String> notices) {
+        Map<String, ServiceSpec> specs, List<StackStep> steps, List<String> notices) {
     /// @throws BeltException.Refused see {@link ClaimChecks}
     public static ClaimPlan of(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
-        return of(
-                new StackVolumes(stack.name(), stack.compose())
-                        .request(stack.services(), state, leftovers),
-                state);
+        return of(ClaimRequest.of(stack, state, leftovers), state);
     }
 
     /// @throws BeltException.Refused see {@link ClaimChecks}
@@ -38,15 +36,27 @@ public record ClaimPlan(
     /// For a service that is created or updated on its own, without default claims.
     ///
     /// @throws BeltException.Refused see {@link ClaimChecks}
-    public static ClaimPlan ofService(ClusterClient manager, JsonObject spec) {
+    public static ClaimPlan ofService(ClusterClient manager, ServiceSpec spec) {
         List<ServiceVolumes> services = List.of(new ServiceVolumes(spec));
         return plan(
-                new ClaimRequest(services, Set.of(), Set.of(), Set.of(), Set.of(), ""),
+                ClaimRequest.of(services.getFirst()),
                 services,
                 List.of(),
                 services.getFirst().used().isEmpty()
                         ? VolumeState.EMPTY
                         : VolumeState.read(manager, manager.services().list(), List.of(spec)));
+    }
+
+    /// Checks a rollback, which restores an older spec but releases no claim.
+    ///
+    /// @throws BeltException.Refused if a claimed volume would get several writers
+    public static void checkRollback(ClusterClient manager, ServiceSpec restored) {
+        var service = new ServiceVolumes(restored);
+        if (service.maxTasks() > 1 && service.isClaimable()) {
+            new ClaimChecks(VolumeState.read(manager, manager.services().list(), List.of(restored)))
+                    .requireSingleWriter(
+                            service, ClaimRequest.of(service), Set.copyOf(service.used()));
+        }
     }
 
     private static ClaimPlan plan(
@@ -98,25 +108,16 @@ public record ClaimPlan(
                 .forEach(name ->
                         steps.add(
                                 step(name, VolumeGroup.around(name, List.of(), services), state)));
-        var specs = new LinkedHashMap<String, JsonObject>();
+        var specs = new LinkedHashMap<String, ServiceSpec>();
         for (ServiceVolumes service : services) {
             specs.put(service.service(), service.spec());
-            List<ServiceVolumes.Mount> exclusive =
-                    service.mounts().stream()
-                            .filter(mount ->
-                                    !service.isGlobal()
-                                            && !service.isJob()
-                                            && mount.writable()
-                                            && claimed.contains(mount.volume())
-                                            && !service.allowsOverlap(mount.volume()))
+            List<ServiceVolumes.VolumeMount> exclusive =
+                    service.exclusiveMounts().stream()
+                            .filter(mount -> claimed.contains(mount.volume()))
                             .toList();
             exclusive.forEach(
                     mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
-            exclusive.forEach(mount ->
-                    checks.requireSingleWriter(
-                            service,
-                            mount.volume(),
-                            Stream.concat(services.stream(), request.others(state).stream())));
+            checks.requireSingleWriter(service, request, claimed);
             checks.replacedVolumes(service).forEach(notices::add);
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
@@ -133,8 +134,10 @@ public record ClaimPlan(
     }
 
     private static boolean startsFirst(ServiceVolumes service) {
-        return Stream.of("UpdateConfig", "RollbackConfig")
-                .anyMatch(config -> service.spec().text(config, "Order").equals("start-first"));
+        return Stream.concat(
+                        Stream.ofNullable(service.spec().update()),
+                        Stream.ofNullable(service.spec().rollback()))
+                .anyMatch(config -> config.order() == UpdateOrder.START_FIRST);
     }
 
     private static StackStep step(String name, VolumeGroup group, VolumeState state) {
@@ -177,7 +180,7 @@ public record ClaimPlan(
 
     /// A stack with these services.
     public StackSpec applyTo(StackSpec stack) {
-        return new StackSpec(stack.name(), stack.compose(), stack.networks(), stack.files(), specs);
+        return stack.mapServices(spec -> specs.getOrDefault(spec.name(), spec));
     }
 
     /// A stack's plan with these steps before the first service that is created or updated.

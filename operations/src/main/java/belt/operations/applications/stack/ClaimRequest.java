@@ -1,9 +1,10 @@
 package belt.operations.applications.stack;
 
 import belt.core.ClaimLabel;
-import belt.operations.applications.relocation.ServiceVolumes;
+import belt.model.ServiceVolumes;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Services to deploy, and what their file says about claims.
 ///
@@ -12,19 +13,68 @@ import java.util.Set;
 /// @param removed the names of the services that the deployment removes
 /// @param optedOut the volumes that must not be claimed
 /// @param external the volumes whose driver the file does not state
-/// @param advice a sentence on how to claim a volume, or opt out, in this kind of file
 public record ClaimRequest(
         List<ServiceVolumes> services,
         Set<String> claiming,
         Set<String> removed,
         Set<String> optedOut,
         Set<String> external,
-        String advice) {
+        Origin origin) {
+    /// Where the services are defined, which determines how the operator changes their claims.
+    public enum Origin {
+        COMPOSE(
+                "Set x-belt: {claim: true} on the volume to keep its tasks with the data, or claim: false to accept this"),
+        CLUSTER_FILE(
+                "List it in the service's label belt.claims to keep its tasks with the data, or set that label to \"\" to accept this"),
+        COMMAND("");
+
+        private final String advice;
+
+        Origin(String advice) {
+            this.advice = advice;
+        }
+
+        /// How to claim a volume, or opt out.
+        String advice() {
+            return advice;
+        }
+    }
+
     /// The label of services that were first deployed with default claims. It enables them for volumes that are added later.
     public static final String MARK = ClaimLabel.STACK_MARK;
 
     /// The value of {@link #MARK}.
     public static final String BY_DEFAULT = "default";
+
+    /// One service, without default claims.
+    static ClaimRequest of(ServiceVolumes service) {
+        return new ClaimRequest(
+                List.of(service), Set.of(), Set.of(), Set.of(), Set.of(), Origin.COMMAND);
+    }
+
+    /// A stack claims by default if it has no services yet, or if one of them has the mark.
+    static ClaimRequest of(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
+        List<ServiceVolumes> live =
+                state.services().stream().filter(each -> stack.has(each.spec().labels())).toList();
+        boolean byDefault =
+                live.isEmpty() || live.stream().anyMatch(ServiceVolumes::claimsByDefault);
+        boolean marked = byDefault && state.supportsClaims();
+        return new ClaimRequest(
+                stack.services().values().stream()
+                        .map(spec ->
+                                new ServiceVolumes(
+                                        marked ? spec.withLabel(MARK, BY_DEFAULT) : spec))
+                        .toList(),
+                byDefault ? stack.services().keySet() : Set.of(),
+                live.stream()
+                        .filter(each -> leftovers.removesService(each.spec().labels()))
+                        .map(ServiceVolumes::service)
+                        .filter(name -> !stack.services().containsKey(name))
+                        .collect(Collectors.toSet()),
+                stack.source().unclaimed(),
+                stack.source().externalVolumes(),
+                Origin.COMPOSE);
+    }
 
     /// The services that the deployment leaves as they are.
     List<ServiceVolumes> others(VolumeState state) {

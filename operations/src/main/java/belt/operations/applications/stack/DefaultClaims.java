@@ -1,9 +1,7 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
-import belt.client.ServiceDocument;
 import belt.core.ClaimLabel;
-import belt.operations.applications.relocation.ServiceVolumes;
+import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,20 +63,20 @@ final class DefaultClaims {
                         .sorted()
                         .collect(Collectors.joining(","));
         return new ServiceVolumes(
-                JsonObject.of(service.spec().members())
-                        .put(all, "Labels", ClaimLabel.NAME)
-                        .put(String.join(",", own), "Labels", ClaimLabel.DEFAULT));
+                service.spec()
+                        .withLabel(ClaimLabel.NAME, all)
+                        .withLabel(ClaimLabel.DEFAULT, String.join(",", own)));
     }
 
     private boolean shouldClaim(String name, Set<String> claimed) {
         List<ServiceVolumes> users =
                 request.services().stream().filter(each -> each.mounts(name)).toList();
-        List<ServiceVolumes.Mount> mounts =
+        List<ServiceVolumes.VolumeMount> mounts =
                 users.stream()
                         .flatMap(each -> each.mounts().stream())
                         .filter(mount -> mount.volume().equals(name))
                         .toList();
-        if (!mounts.stream().allMatch(ServiceVolumes.Mount::plain)) {
+        if (!mounts.stream().allMatch(ServiceVolumes.VolumeMount::plain)) {
             return false;
         }
         boolean enabled =
@@ -90,7 +88,7 @@ final class DefaultClaims {
                 users.size() == 1
                         && users.getFirst().maxTasks() > 1
                         && !ServiceVolumes.isPerSlot(name);
-        if (cache || mounts.stream().noneMatch(ServiceVolumes.Mount::writable)) {
+        if (cache || mounts.stream().noneMatch(ServiceVolumes.VolumeMount::writable)) {
             return false;
         }
         Optional<String> obstacle =
@@ -103,7 +101,7 @@ final class DefaultClaims {
         if (obstacle.isPresent() && !staysClaimed && !pinned) {
             notices.add(
                     "volume %s is not claimed, because %s: a task on another node finds it empty. %s"
-                            .formatted(name, obstacle.get(), request.advice()));
+                            .formatted(name, obstacle.get(), request.origin().advice()));
         }
         return obstacle.isEmpty();
     }
@@ -147,8 +145,7 @@ final class DefaultClaims {
     }
 
     private static boolean isPinned(ServiceVolumes service) {
-        return new ServiceDocument(service.spec())
-                .constraints().stream()
-                        .anyMatch(rule -> rule.matches("\\s*node\\.(id|hostname)\\s*==.*"));
+        return service.spec().constraints().stream()
+                .anyMatch(rule -> rule.matches("\\s*node\\.(id|hostname)\\s*==.*"));
     }
 }

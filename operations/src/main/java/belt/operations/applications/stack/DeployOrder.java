@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.model.ServiceSpec;
 import belt.operations.applications.service.Dependency;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ final class DeployOrder {
     private final Map<String, StackStep> steps;
     private final Map<String, Integer> depths = new HashMap<>();
     private final Set<String> placed = new HashSet<>();
-    private final Set<Dependency> awaited = new HashSet<>();
+
     private final List<StackStep> ordered = new ArrayList<>();
 
     private DeployOrder(StackSpec wanted, Map<String, StackStep> steps) {
@@ -31,7 +32,7 @@ final class DeployOrder {
         first.forEach(order::place);
         // by depth, so that all that can start has started before the first wait
         steps.keySet().stream().sorted(Comparator.comparingInt(order::depth)).forEach(order::place);
-        return order.ordered;
+        return order.withWaits();
     }
 
     private int depth(String service) {
@@ -52,15 +53,32 @@ final class DeployOrder {
         if (step == null || !placed.add(service)) {
             return;
         }
-        List<Dependency> dependencies = wanted.dependencies(service);
-        dependencies.forEach(each -> place(each.service()));
-        if (step.changes()) {
-            for (Dependency dependency : dependencies) {
-                if (awaited.add(dependency)) {
-                    ordered.add(new StackStep.Await(dependency, service));
-                }
-            }
-        }
+        wanted.dependencies(service).forEach(each -> place(each.service()));
         ordered.add(step);
+    }
+
+    private List<StackStep> withWaits() {
+        List<String> deployed = StackPlan.deployed(ordered);
+        var awaited = new HashSet<Dependency>();
+        var all = new ArrayList<StackStep>();
+        for (StackStep step : ordered) {
+            step.deployed()
+                    .map(ServiceSpec::name)
+                    .ifPresent(service -> {
+                        List<String> remaining =
+                                deployed.subList(deployed.indexOf(service), deployed.size());
+                        for (Dependency dependency : wanted.dependencies(service)) {
+                            if (awaited.add(dependency)) {
+                                all.add(
+                                        new StackStep.Await(
+                                                dependency,
+                                                deployed.contains(dependency.service()),
+                                                remaining));
+                            }
+                        }
+                    });
+            all.add(step);
+        }
+        return all;
     }
 }

@@ -1,29 +1,26 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
-import belt.client.SharedFile.Kind;
-import belt.core.Words;
-import belt.operations.data.volume.BackupJob;
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.FileSpec;
+import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A secret or config never changes in the cluster, so new content becomes a new version: `shop_key.v2` after `shop_key`. The first one
 /// has the plain name, as with `docker stack deploy`. Versions are counted, since a hash would tell something about a secret.
-public final class FileVersions {
+final class FileVersions {
     /// The label of a later version: the name that the files give.
     static final String LABEL = "belt.version-of";
 
@@ -36,57 +33,47 @@ public final class FileVersions {
 
     /// The stack with each secret and config under the name of the version that has its content. Changes nothing.
     ///
-    /// @param hasContent given a file of the cluster, and content in Base64
-    public static StackSpec resolve(
-            StackSpec wanted, LiveStack live, BiPredicate<SharedFile, String> hasContent) {
-        var files = new HashMap<Kind, Map<String, JsonObject>>();
-        var services = new LinkedHashMap<>(wanted.services());
-        wanted.files()
-                .forEach((kind, all) -> {
-                    var versions = new LinkedHashMap<String, JsonObject>();
-                    all.forEach((name, spec) -> {
-                        String version = version(wanted, live, kind, spec, hasContent);
-                        if (version.equals(name)) {
-                            versions.put(name, spec);
-                        } else {
-                            versions.put(
-                                    version,
-                                    JsonObject.of(spec.members())
-                                            .put(version, "Name")
-                                            .put(name, "Labels", LABEL));
-                            services.replaceAll((_, service) ->
-                                    renamed(
-                                            StackRoutes.renamed(service, kind, name, version),
-                                            kind,
-                                            name,
-                                            version));
-                        }
-                    });
-                    files.put(kind, versions);
-                });
-        return new StackSpec(wanted.name(), wanted.compose(), wanted.networks(), files, services);
+    /// @throws BeltException.InvalidInput if a file that does not belong to the stack has the same name and other content
+    static StackSpec resolve(
+            StackSpec wanted, LiveStack live, BiPredicate<SharedFile, Bytes> hasContent) {
+        StackSpec resolved = wanted;
+        var files = new ArrayList<FileSpec>();
+        for (FileSpec file : wanted.files()) {
+            String version = version(wanted, live, file, hasContent);
+            if (version.equals(file.name())) {
+                files.add(file);
+                continue;
+            }
+            var labels = new HashMap<>(file.labels());
+            labels.put(LABEL, file.name());
+            files.add(new FileSpec(file.kind(), version, labels, file.template(), file.content()));
+            resolved = resolved.mapServices(service -> renamed(service, file, version));
+        }
+        return resolved.withFiles(files);
     }
 
     private static String version(
             StackSpec wanted,
             LiveStack live,
-            Kind kind,
-            JsonObject spec,
-            BiPredicate<SharedFile, String> hasContent) {
-        String name = spec.text("Name");
+            FileSpec spec,
+            BiPredicate<SharedFile, Bytes> hasContent) {
+        String name = spec.name();
         List<SharedFile> versions =
-                live.files().getOrDefault(kind, List.of()).stream()
-                        .filter(file -> family(file).equals(name))
+                live.files(spec.kind())
+                        .filter(file -> family(file.spec()).equals(name))
                         .sorted(Comparator.comparingInt(FileVersions::number).reversed())
                         .toList();
-        // what somebody else made is not replaced, and a driver's secret has no content here
-        if (versions.isEmpty()
-                || spec.has("Driver")
-                || !versions.stream().allMatch(file -> wanted.has(file.labels()))) {
+        // what somebody else created is not replaced
+        if (versions.isEmpty() || !versions.stream().allMatch(file -> wanted.has(file.labels()))) {
+            if (live.file(spec.kind(), name)
+                    .filter(file -> !hasContent.test(file, spec.content()))
+                    .isPresent()) {
+                throw otherContent(spec);
+            }
             return name;
         }
         for (SharedFile file : versions) {
-            if (hasContent.test(file, spec.text("Data"))) {
+            if (hasContent.test(file, spec.content())) {
                 return file.name();
             }
         }
@@ -94,14 +81,28 @@ public final class FileVersions {
             String suffix = ".v" + number;
             String free =
                     name.substring(0, Math.min(name.length(), MAX_NAME - suffix.length())) + suffix;
-            if (live.file(kind, free).isEmpty()
-                    && !wanted.files().getOrDefault(kind, Map.of()).containsKey(free)) {
+            if (live.file(spec.kind(), free).isEmpty()
+                    && wanted.findFile(spec.kind(), free).isEmpty()) {
                 return free;
             }
         }
     }
 
-    private static String family(SharedFile file) {
+    private static BeltException otherContent(FileSpec file) {
+        return new BeltException.InvalidInput(
+                        StackProblem.CONTENT,
+                        "the "
+                                + file.kind()
+                                + " "
+                                + file.name()
+                                + " has other content in the cluster, where it never changes")
+                .withDetail(
+                        "give it a new name in the file, as in name: "
+                                + file.name()
+                                + "-2; its services are updated then");
+    }
+
+    private static String family(FileSpec file) {
         return file.labels().getOrDefault(LABEL, file.name());
     }
 
@@ -112,83 +113,90 @@ public final class FileVersions {
                 : 1;
     }
 
-    private static JsonObject renamed(JsonObject service, Kind kind, String name, String version) {
-        String[] path = path(kind);
-        if (names(service, kind).noneMatch(name::equals)) {
-            return service;
-        }
-        JsonObject copy = JsonObject.of(service.members());
-        List<JsonObject> references = copy.objects(path);
-        references.stream()
-                .filter(each -> each.text(member(kind)).equals(name))
-                .forEach(each -> each.put(version, member(kind)));
-        return copy.put(references, path);
+    private static ServiceSpec renamed(ServiceSpec service, FileSpec file, String version) {
+        List<FileReference> references =
+                references(service, file.kind())
+                        .map(each ->
+                                each.name().equals(file.name())
+                                        ? new FileReference(
+                                                "",
+                                                version,
+                                                each.target(),
+                                                each.uid(),
+                                                each.gid(),
+                                                each.mode())
+                                        : each)
+                        .toList();
+        return StackRoutes.renamed(service, file.kind(), file.name(), version)
+                .changeContainer(container ->
+                        file.kind() == FileKind.SECRET
+                                ? container.secrets(references)
+                                : container.configs(references));
     }
 
-    private static String[] path(Kind kind) {
-        return ServiceField.container(Words.capital(kind.word()) + "s");
-    }
-
-    private static String member(Kind kind) {
-        return Words.capital(kind.word()) + "Name";
-    }
-
-    private static Stream<String> names(JsonObject service, Kind kind) {
-        return service.objects(path(kind)).stream().map(each -> each.text(member(kind)));
+    private static Stream<FileReference> references(ServiceSpec service, FileKind kind) {
+        return (kind == FileKind.SECRET
+                        ? service.container().secrets()
+                        : service.container().configs())
+                .stream();
     }
 
     /// Whether a file of the cluster is some version of one that the stack has.
     static boolean isOf(StackSpec wanted, SharedFile file) {
-        return wanted.files().getOrDefault(file.kind(), Map.of()).values().stream()
-                .anyMatch(spec ->
-                        spec.textMap("Labels")
-                                .getOrDefault(LABEL, spec.text("Name"))
-                                .equals(family(file)));
+        return wanted.files().stream().anyMatch(spec -> isSameFamily(spec, file.spec()));
+    }
+
+    private static boolean isSameFamily(FileSpec one, FileSpec other) {
+        return one.kind() == other.kind() && family(one).equals(family(other));
     }
 
     /// Removes the versions that no service can use or roll back to once the steps are done.
     static List<StackStep> removals(StackSpec wanted, LiveStack live, List<StackStep> steps) {
         List<String> updated = StackPlan.deployed(steps);
-        var specs = new ArrayList<JsonObject>();
+        var specs = new ArrayList<ServiceSpec>();
         for (ServiceSummary service : live.services()) {
-            specs.add(service.spec());
-            // tasks of an update that has not ended may still be of the previous spec
-            if (!updated.contains(service.name())
-                    || !Set.of("", "completed", "rollback_completed")
-                            .contains(service.updateState())) {
-                specs.add(service.document().object("PreviousSpec"));
+            specs.add(service.typedSpec());
+            // tasks of an unfinished update may still have the previous spec
+            if (!updated.contains(service.name()) || hasUnfinishedUpdate(service)) {
+                service.previousSpec().ifPresent(specs::add);
             }
         }
-        var removals = new ArrayList<StackStep>();
-        for (Kind kind : Kind.values()) {
-            Set<String> needed =
-                    new HashSet<>(wanted.files().getOrDefault(kind, Map.of()).keySet());
-            specs.forEach(spec -> names(spec, kind).forEach(needed::add));
-            specs.forEach(spec -> StackRoutes.files(spec, kind).forEach(needed::add));
-            Set<String> passwords = passwords(wanted, kind);
-            for (SharedFile file : live.of(wanted.name()).files().getOrDefault(kind, List.of())) {
-                // a name that the file gives may be what other stacks call external
-                boolean own =
+        return live.of(wanted.name()).files().stream()
+                // a name that the file gives may be external to other stacks
+                .filter(file ->
                         file.labels().containsKey(LABEL)
-                                || file.name().startsWith(wanted.name() + "_");
-                if (own
-                        && isOf(wanted, file)
-                        && !needed.contains(file.name())
-                        && !passwords.contains(family(file))) {
-                    removals.add(new StackStep.RemoveFile(kind, file.id(), file.name()));
-                }
-            }
-        }
-        return removals;
+                                || file.name().startsWith(wanted.name() + "_"))
+                .filter(file ->
+                        isOf(wanted, file)
+                                && wanted.findFile(file.spec().kind(), file.name()).isEmpty())
+                .filter(file ->
+                        specs.stream().noneMatch(spec -> uses(spec, file.spec()))
+                                && !isBackupPassword(wanted, file.spec()))
+                .<StackStep>map(StackStep.RemoveFile::new)
+                .toList();
     }
 
-    /// The families of the secrets that backups are encrypted with. Their former versions may be all that opens a repository.
-    private static Set<String> passwords(StackSpec wanted, Kind kind) {
+    private static boolean hasUnfinishedUpdate(ServiceSummary service) {
+        return service.updateStatus()
+                .map(UpdateStatus::state)
+                .filter(state ->
+                        state != UpdateStatus.State.COMPLETED
+                                && state != UpdateStatus.State.ROLLBACK_COMPLETED)
+                .isPresent();
+    }
+
+    private static boolean uses(ServiceSpec service, FileSpec file) {
+        return Stream.concat(
+                        references(service, file.kind()).map(FileReference::name),
+                        StackRoutes.files(service, file.kind()))
+                .anyMatch(file.name()::equals);
+    }
+
+    /// A former version of a backup's password may be the only one that opens its repository.
+    private static boolean isBackupPassword(StackSpec wanted, FileSpec file) {
         return wanted.services().values().stream()
-                .flatMap(spec -> BackupJob.findPassword(spec).stream())
-                .flatMap(name ->
-                        Stream.ofNullable(wanted.files().getOrDefault(kind, Map.of()).get(name)))
-                .map(spec -> spec.textMap("Labels").getOrDefault(LABEL, spec.text("Name")))
-                .collect(Collectors.toSet());
+                .flatMap(spec -> BackupSpecs.findPassword(spec).stream())
+                .flatMap(name -> wanted.findFile(FileKind.SECRET, name).stream())
+                .anyMatch(password -> isSameFamily(password, file));
     }
 }

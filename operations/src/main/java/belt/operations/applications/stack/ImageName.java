@@ -1,11 +1,11 @@
 package belt.operations.applications.stack;
 
 /// Names of images as the docker client sends them.
-final class ImageName {
+public final class ImageName {
     private ImageName() {}
 
     /// Without Docker Hub's prefixes, and with a tag: `docker.io/library/nginx` → `nginx:latest`. A digest is enough.
-    static String tagged(String image) {
+    public static String tagged(String image) {
         String name = image;
         for (String hub : new String[] {"docker.io/", "index.docker.io/"}) {
             if (name.startsWith(hub)) {

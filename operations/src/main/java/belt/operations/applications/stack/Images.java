@@ -2,25 +2,22 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ImageDistribution;
-import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.workspace.cluster.HelloSource;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// Resolves the images of a stack's services to the registries' current digests, so that all nodes run the same. A
 /// service whose image is written as before keeps its digest where no registry is asked or none answers.
@@ -33,56 +30,70 @@ public final class Images {
     }
 
     private static final int MAX_PARALLEL = 8;
-    private static final String[] IMAGE = ServiceField.IMAGE.path();
-    private static final String[] PLATFORMS = ServiceField.PLATFORMS.path();
 
-    private final Invocation invocation;
-    private final ClusterClient manager;
+    private final Reporter out;
     private final Map<String, Secret> logins;
 
-    /// @param logins by image, for registries that want one
-    public Images(Invocation invocation, ClusterClient manager, Map<String, Secret> logins) {
-        this.invocation = invocation;
-        this.manager = manager;
+    /// @param logins by image, for registries that require one
+    public Images(Reporter out, Map<String, Secret> logins) {
+        this.out = out;
         this.logins = Map.copyOf(logins);
     }
 
-    /// The stack with its images resolved. Asks nothing else, and changes nothing.
-    public StackSpec resolve(StackSpec desired, LiveStack live, Resolve when)
+    /// The credentials with which nodes pull a service's image; empty if there are none.
+    Secret login(ServiceSpec spec) {
+        return login(ImageName.tagged(StackSpec.writtenImage(spec)));
+    }
+
+    private Secret login(String image) {
+        return logins.getOrDefault(image, Secret.of(""));
+    }
+
+    /// The stack with its images resolved, except those that it builds. Changes nothing.
+    StackSpec resolve(ClusterClient manager, StackSpec stack, LiveStack live, Resolve when)
             throws InterruptedException {
-        var ask = new TreeSet<String>();
-        desired.services()
-                .forEach((name, spec) -> {
-                    String image = spec.text(IMAGE);
-                    boolean changed = live.service(name).filter(it -> same(it, spec)).isEmpty();
-                    // the cluster answers at once for its own images
-                    boolean due = changed || ClusterImage.find(image).isPresent();
-                    boolean wanted = when == Resolve.ALWAYS || when == Resolve.CHANGED && due;
-                    if (wanted
-                            && !image.isEmpty()
-                            && !ImageName.pinned(image)
-                            && !HelloSource.makes(image)
-                            && !StackBuilds.builds(desired, image)) {
-                        ask.add(image);
-                    }
-                });
-        Map<String, ImageDistribution> known = ask(ask);
-        var services = new LinkedHashMap<String, JsonObject>();
+        Map<String, PinnedImage> known = lookUp(manager, stack, live, when);
+        return stack.mapServices(spec -> {
+            PinnedImage image = known.get(spec.image());
+            if (image != null) {
+                return image.applyTo(spec);
+            }
+            return findUnchanged(live, spec)
+                    .filter(_ -> !isBuilt(stack, spec))
+                    .map(before ->
+                            PinnedImage.withImage(
+                                    spec, before.image(), before.task().placement().platforms()))
+                    .orElse(spec);
+        });
+    }
+
+    /// @return the images whose digests were found, by name
+    Map<String, PinnedImage> lookUp(
+            ClusterClient manager, StackSpec stack, LiveStack live, Resolve when)
+            throws InterruptedException {
+        var requested = new TreeSet<String>();
         var unknown = new TreeSet<String>();
-        desired.services()
-                .forEach((name, spec) -> {
-                    String image = spec.text(IMAGE);
-                    ImageDistribution answer = known.get(image);
-                    var before = live.service(name).filter(it -> same(it, spec));
-                    if (answer != null) {
-                        services.put(name, pinned(spec, image, answer));
-                    } else if (before.isPresent()) {
-                        services.put(name, asBefore(spec, before.get().spec()));
-                    } else {
-                        services.put(name, spec);
-                        unknown.addAll(ask.contains(image) ? Set.of(image) : Set.of());
-                    }
-                });
+        for (ServiceSpec spec : stack.services().values()) {
+            String image = spec.image();
+            boolean changed = findUnchanged(live, spec).isEmpty();
+            // the cluster responds immediately for its own images
+            boolean due =
+                    when == Resolve.ALWAYS
+                            || (when == Resolve.CHANGED
+                                    && (changed || ClusterImage.find(image).isPresent()));
+            if (due
+                    && !image.isEmpty()
+                    && !ImageName.pinned(image)
+                    && !HelloSource.makes(image)
+                    && !isBuilt(stack, spec)) {
+                requested.add(image);
+                if (changed) {
+                    unknown.add(image);
+                }
+            }
+        }
+        Map<String, PinnedImage> known = request(manager, requested);
+        unknown.removeAll(known.keySet());
         for (String image : unknown) {
             if (ClusterImage.find(image).isPresent()) {
                 throw new BeltException.NotFound(
@@ -91,72 +102,51 @@ public final class Images {
             }
         }
         if (!unknown.isEmpty()) {
-            invocation
-                    .out()
-                    .say(
-                            "no registry tells the digest of "
-                                    + String.join(", ", unknown)
-                                    + ": each node runs what it has or finds by that name");
+            out.say(
+                    "no registry tells the digest of "
+                            + String.join(", ", unknown)
+                            + ": each node runs what it has or finds by that name");
         }
-        return new StackSpec(
-                desired.name(), desired.compose(), desired.networks(), desired.files(), services);
+        return known;
     }
 
-    private static boolean same(ServiceSummary live, JsonObject spec) {
-        return spec.text("Labels", StackSpec.IMAGE_LABEL)
-                .equals(live.labels().get(StackSpec.IMAGE_LABEL));
+    private static boolean isBuilt(StackSpec stack, ServiceSpec spec) {
+        return stack.source().builds().containsKey(spec.name());
     }
 
-    private static JsonObject asBefore(JsonObject spec, JsonObject live) {
-        JsonObject kept = JsonObject.of(spec.members()).put(live.text(IMAGE), IMAGE);
-        List<JsonObject> platforms = live.objects(PLATFORMS);
-        return platforms.isEmpty() ? kept : kept.put(platforms, PLATFORMS);
+    /// The current spec of a service, if its image was written the same way.
+    private static Optional<ServiceSpec> findUnchanged(LiveStack live, ServiceSpec spec) {
+        return live.service(spec.name())
+                .map(ServiceSummary::typedSpec)
+                .filter(before ->
+                        StackSpec.writtenImage(spec)
+                                .equals(before.labels().get(StackSpec.IMAGE_LABEL)));
     }
 
-    private static JsonObject pinned(JsonObject spec, String image, ImageDistribution answer) {
-        String digest = answer.digest();
-        JsonObject pinned = JsonObject.of(spec.members()).put(image + "@" + digest, IMAGE);
-        List<JsonObject> platforms =
-                answer.platforms().stream()
-                        .map(each -> platform(each.architecture(), each.os()))
-                        .toList();
-        return platforms.isEmpty() ? pinned : pinned.put(platforms, PLATFORMS);
-    }
-
-    /// Registries and nodes name ARM variants differently, so ARM is left out, as in the docker client.
-    static JsonObject platform(String architecture, String os) {
-        var platform = JsonObject.empty();
-        if (!architecture.isEmpty() && !architecture.toLowerCase(Locale.ROOT).equals("arm")) {
-            platform.put(architecture, "Architecture");
-        }
-        return platform.put(os, "OS");
-    }
-
-    private Map<String, ImageDistribution> ask(Set<String> images) throws InterruptedException {
+    private Map<String, PinnedImage> request(ClusterClient manager, Set<String> images)
+            throws InterruptedException {
         List<Fanout.Job<ImageDistribution>> jobs =
                 images.stream()
                         .map(image ->
                                 new Fanout.Job<>(
                                         image,
-                                        () ->
-                                                manager.images()
-                                                        .distribution(
-                                                                image,
-                                                                logins.getOrDefault(
-                                                                        image, Secret.of("")))))
-                        .collect(Collectors.toList());
-        var answers = new HashMap<String, ImageDistribution>();
+                                        () -> manager.images().distribution(image, login(image))))
+                        .toList();
+        var found = new HashMap<String, PinnedImage>();
         for (Outcome<ImageDistribution> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {
             switch (outcome) {
-                case Outcome.Done<ImageDistribution>(var image, var answer) -> {
-                    if (!answer.digest().isEmpty()) {
-                        answers.put(image, answer);
+                case Outcome.Done<ImageDistribution>(var image, var descriptor) -> {
+                    if (!descriptor.digest().isEmpty()) {
+                        found.put(
+                                image,
+                                new PinnedImage(
+                                        image, descriptor.digest(), descriptor.platforms()));
                     }
                 }
                 case Outcome.Failed<ImageDistribution>(var image, BeltException problem) ->
-                        invocation.out().detail(image + ": " + problem.getMessage());
+                        out.detail(image + ": " + problem.getMessage());
             }
         }
-        return answers;
+        return found;
     }
 }

@@ -1,63 +1,63 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
+import belt.model.ServiceSpec;
 import belt.operations.access.api.SpecDiff;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-/// Decides what becomes of a service that exists, for `up`, `stack deploy`, `put` and `monitor`. They differ in how much of it
-/// is the file's.
+/// Decides what becomes of an existing service, for `up`, `stack deploy`, `put` and `monitor`.
 public final class Reconciler {
-    /// The beginning of the labels in which `belt up` remembers what it has set.
+    /// The prefix of the labels in which belt records how it has deployed an object. They are never a reason for an update.
     public static final String MARKS = "belt.yaml.";
 
     private Reconciler() {}
 
+    /// @param live the service as it is
     /// @param spec the service as it should be
-    /// @param changes what differs, a few words each; empty if nothing does
-    /// @param foreign what was set by others and stays, a few words each
-    public record Result(ServiceDocument spec, List<String> changes, List<String> foreign) {
-        public Result {
-            changes = List.copyOf(changes);
-            foreign = List.copyOf(foreign);
+    /// @param foreign the settings that somebody else has made and that stay, a few words each
+    public record Result(ServiceSpec live, ServiceSpec spec, List<String> foreign) {
+        /// The removed and added values, a line each; empty if nothing changes.
+        public List<String> lines() {
+            return SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
+        }
+
+        /// The same difference in a few words for each setting.
+        public List<String> changes() {
+            return new ChangeSummary(withoutMarks(live), withoutMarks(spec)).words();
         }
     }
 
-    /// The whole spec is the file's, as with `docker stack deploy`, except for the counter that forces new tasks, the marks, and
-    /// replicas that follow the load.
-    ///
-    /// @param networks names by id
-    static Result owned(ServiceDocument live, ServiceDocument file, Map<String, String> networks) {
-        ServiceDocument wanted = file.keepingScaled(live.replicas());
+    /// @param live with its networks by name; otherwise they count as changed
+    /// @param file its marks are added to those of the live service
+    public static Result reconcile(ServiceSpec live, ServiceSpec file, Ownership ownership) {
+        var foreign = new ArrayList<String>();
+        ServiceSpec merged = ownership.merge(withoutMarks(live), withoutMarks(file), foreign::add);
         return new Result(
-                new ServiceDocument(marked(wanted.json(), live.labels()))
-                        .withFrom(live, ServiceField.FORCE_UPDATE),
-                SpecDiff.lines(
-                        NormalizedSpec.of(live.json(), networks),
-                        NormalizedSpec.of(wanted.json(), networks)),
-                List.of());
+                live,
+                merged.withLabels(
+                        withMarksOf(file.labels(), withMarksOf(live.labels(), merged.labels()))),
+                List.copyOf(foreign));
     }
 
-    /// Only what the file gives, or gave the last time, is the file's. The result has no marks.
-    ///
-    /// @param live with its networks by name, or else they count as changed
-    /// @param given the keys that the file gives
-    public static Result shared(
-            ServiceDocument live, ServiceDocument wanted, Set<String> given, AppliedService last) {
-        return new SharedService(live, wanted, given, last).merge();
+    private static ServiceSpec withoutMarks(ServiceSpec spec) {
+        return spec.withLabels(withoutMarks(spec.labels()));
     }
 
-    /// A spec of any kind with the marks of the live object.
-    static JsonObject marked(JsonObject spec, Map<String, String> live) {
-        Map<String, String> labels = spec.textMap("Labels");
-        live.forEach((label, value) -> {
+    static Map<String, String> withoutMarks(Map<String, String> labels) {
+        var own = new HashMap<>(labels);
+        own.keySet().removeIf(label -> label.startsWith(MARKS));
+        return own;
+    }
+
+    static Map<String, String> withMarksOf(Map<String, String> marked, Map<String, String> labels) {
+        var all = new HashMap<>(labels);
+        marked.forEach((label, value) -> {
             if (label.startsWith(MARKS)) {
-                labels.put(label, value);
+                all.put(label, value);
             }
         });
-        return JsonObject.of(spec.members()).put(labels, "Labels");
+        return all;
     }
 }

@@ -1,67 +1,108 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
 import belt.client.NetworkSummary;
+import belt.client.Preflight;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
-import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.model.FileKind;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
 import belt.operations.workspace.file.FileProblem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds what the cluster would refuse halfway, before anything is changed.
 public final class StackChecks {
-    /// Every node has them by itself.
-    private static final Set<String> NODES_OWN = Set.of("host", "bridge", "none");
+    /// Networks that every node has.
+    private static final Set<String> NODE_NETWORKS = Set.of("host", "bridge", "none");
 
     private StackChecks() {}
 
-    /// @throws BeltException.NotFound if something external is not there
-    /// @throws BeltException.InvalidInput if a config has other content in the cluster, or two services want one port
-    public static void check(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
-        for (String name : wanted.externalNetworks()) {
-            if (!NODES_OWN.contains(name)) {
-                network(name, live);
-            }
-        }
-        for (Kind kind : Kind.values()) {
-            for (String name : wanted.externalFiles(kind)) {
-                if (live.file(kind, name).isEmpty()) {
-                    throw missing(
-                                    kind.word(),
-                                    name,
-                                    live.files().getOrDefault(kind, List.of()).stream()
-                                            .map(SharedFile::name)
-                                            .toList())
-                            .withRemedy("belt " + kind.word() + " create " + name + " FILE");
-                }
-            }
-        }
-        wanted.files()
-                .getOrDefault(Kind.CONFIG, Map.of())
+    /// Runs the manager's validation on every object. Needs no cluster.
+    public static void validate(StackSpec stack) {
+        StackSource source = stack.source();
+        stack.networks()
                 .forEach((name, spec) ->
-                        live.file(Kind.CONFIG, name)
-                                .filter(file -> !file.data().equals(spec.text("Data")))
-                                .ifPresent(file -> {
-                                    throw changed(file);
-                                }));
-        published(wanted, live, leftovers);
+                        at(source.place(ObjectName.network(name)), () -> Preflight.check(spec)));
+        stack.files()
+                .forEach(spec ->
+                        at(
+                                source.place(ObjectName.file(spec.kind(), spec.name())),
+                                () -> Preflight.check(spec)));
+        stack.services()
+                .forEach((name, spec) ->
+                        at(source.place(ObjectName.service(name)), () -> Preflight.check(spec)));
     }
 
-    private static void network(String name, LiveStack live) {
+    /// Runs a check, and adds a place in a file to the message of its failure.
+    public static void at(String place, Runnable check) {
+        try {
+            check.run();
+        } catch (BeltException e) {
+            throw new BeltException.InvalidInput(e.code(), place + ": " + e.getMessage(), e);
+        }
+    }
+
+    /// @throws BeltException.NotFound if something external does not exist
+    /// @throws BeltException.InvalidInput if an object is invalid, or conflicts with another one
+    static void check(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+        checkOwn(wanted, live, leftovers);
+        requireExternal(wanted, live);
+    }
+
+    /// Like {@link #check}, but without external objects.
+    static void checkOwn(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+        validate(wanted);
+        wanted.networks()
+                .forEach((name, spec) -> {
+                    if (!wanted.name().isEmpty()
+                            && !spec.driver().equals(NetworkSpec.OVERLAY)
+                            && live.network(name).filter(NetworkSummary::swarm).isEmpty()) {
+                        throw wanted.cannotRun(
+                                        ObjectName.network(name),
+                                        "the driver " + spec.driver() + " does not connect nodes")
+                                .withDetail("remove the driver, or set driver: overlay");
+                    }
+                });
+        checkPublished(wanted, live, leftovers);
+    }
+
+    static void requireExternal(StackSpec wanted, LiveStack live) {
+        for (ObjectName object : wanted.source().external()) {
+            switch (object.kind()) {
+                case NETWORK -> requireNetwork(object, live);
+                case SECRET -> requireFile(object, live.files(FileKind.SECRET));
+                case CONFIG -> requireFile(object, live.files(FileKind.CONFIG));
+                case SERVICE, VOLUME -> {}
+            }
+        }
+    }
+
+    private static void requireFile(ObjectName file, Stream<SharedFile> existing) {
+        List<String> names = existing.map(SharedFile::name).toList();
+        if (!names.contains(file.name())) {
+            throw missing(file, names)
+                    .withRemedy("belt " + file.kind().word() + " create " + file.name() + " FILE");
+        }
+    }
+
+    private static void requireNetwork(ObjectName object, LiveStack live) {
+        String name = object.name();
+        if (NODE_NETWORKS.contains(name)) {
+            return;
+        }
         NetworkSummary network =
                 live.network(name)
                         .orElseThrow(() ->
                                 missing(
-                                                "network",
-                                                name,
+                                                object,
                                                 live.networks().stream()
                                                         .map(NetworkSummary::name)
                                                         .toList())
@@ -78,39 +119,36 @@ public final class StackChecks {
         }
     }
 
-    private static BeltException missing(String what, String name, Collection<String> there) {
+    private static BeltException missing(ObjectName object, Collection<String> existing) {
         var problem =
                 new BeltException.NotFound(
                         StackProblem.NOT_THERE,
-                        "the file calls the " + what + " " + name + " external, and there is none");
-        String hint = Nearest.hint(name, there);
+                        "the file calls the " + object + " external, and there is none");
+        String hint = Nearest.hint(object.name(), existing);
         return hint.isEmpty() ? problem : problem.withDetail(hint);
     }
 
-    /// Content is immutable: running tasks and new ones would see different content.
-    static BeltException changed(SharedFile file) {
-        return new BeltException.InvalidInput(
-                        StackProblem.CONTENT,
-                        "the "
-                                + file.kind().word()
-                                + " "
-                                + file.name()
-                                + " has other content in the cluster, where it never changes")
-                .withDetail(
-                        "give it a new name in the file, as in name: "
-                                + file.name()
-                                + "-2; its services are updated then");
+    /// @param place how the message refers to the service
+    /// @throws BeltException.InvalidInput if an update would change the service's mode, which the manager refuses
+    public static void requireSameMode(String place, ServiceSpec before, ServiceSpec after) {
+        if (before.mode().getClass() != after.mode().getClass()) {
+            throw new BeltException.InvalidInput(
+                            FileProblem.CANNOT_RUN,
+                            place + ": the mode of an existing service cannot be changed")
+                    .withDetail("remove the service, then run this command again")
+                    .withRemedy("belt service rm " + before.name());
+        }
     }
 
-    static void published(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+    private static void checkPublished(
+            StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
         var taken = new HashMap<String, String>();
         var others = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.services()) {
-            boolean gone =
-                    LiveStack.belongs(service.labels(), wanted.name())
-                            && leftovers != StackPlan.Leftovers.KEEP;
-            if (!wanted.services().containsKey(service.name()) && !gone) {
-                ports(service.spec()).forEach(port -> taken.put(port, service.name()));
+            boolean removed =
+                    wanted.has(service.labels()) && leftovers.removesService(service.labels());
+            if (!wanted.services().containsKey(service.name()) && !removed) {
+                ports(service.typedSpec()).forEach(port -> taken.put(port, service.name()));
                 others.add(service);
             }
         }
@@ -120,24 +158,16 @@ public final class StackChecks {
                     for (String port : ports(spec)) {
                         String owner = taken.put(port, name);
                         if (owner != null && !owner.equals(name)) {
-                            String key = name.substring(wanted.name().length() + 1);
-                            throw new BeltException.InvalidInput(
-                                    FileProblem.CANNOT_RUN,
-                                    wanted.compose().place(key)
-                                            + ": service "
-                                            + key
-                                            + ": port "
-                                            + port
-                                            + " is published by "
-                                            + owner
-                                            + " already");
+                            throw wanted.cannotRun(
+                                    ObjectName.service(name),
+                                    "port " + port + " is published by " + owner + " already");
                         }
                     }
                 });
     }
 
-    /// The ports of the routing mesh that a spec asks for, `8080/tcp`.
-    static List<String> ports(JsonObject spec) {
+    /// The ports of the routing mesh that a spec asks for, such as `8080/tcp`.
+    public static List<String> ports(ServiceSpec spec) {
         return PublishedPort.in(spec).stream()
                 .filter(PublishedPort::everywhere)
                 .map(PublishedPort::key)

@@ -9,6 +9,8 @@ public enum StackProblem implements ProblemCode {
     NO_ROUTES("stack.routes-unsupported", "Upgrade beltd on the managers: belt upgrade"),
     AUTOSCALE("stack.autoscale", "Correct that key below autoscale in the service's x-belt"),
     CLAIM("stack.claim-refused", "Run the command that the message names, then deploy again"),
+    SEVERAL_WRITERS(
+            "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
 

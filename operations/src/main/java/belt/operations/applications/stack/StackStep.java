@@ -1,114 +1,96 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClaimSummary;
-import belt.client.JsonObject;
+import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
-import belt.client.SharedFile.Kind;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.model.FileSpec;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.applications.service.Dependency;
-import belt.operations.data.volume.BackupJob;
+import belt.operations.applications.service.JobStart;
+import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.plan.Step;
+import belt.spec.json.SpecCodec;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One object of a stack and what becomes of it.
-public sealed interface StackStep {
-    PlannedChange planned();
-
-    /// Whether something visible changes.
-    default boolean changes() {
-        return planned().changes();
+/// One step of a {@link StackPlan}.
+public sealed interface StackStep extends Step<StackRun> {
+    /// The service that this step creates or updates.
+    default Optional<ServiceSpec> deployed() {
+        return Optional.empty();
     }
 
-    record CreateNetwork(String name, JsonObject body) implements StackStep {
+    /// What this step sends to the cluster, as text that is the same in every process; empty if the plan shows all of it.
+    default String input() {
+        return deployed().map(SpecCodec.SERVICE::toJson).orElse("");
+    }
+
+    /// Adds this step's effect on tasks and claims to a forecast.
+    default void applyTo(Forecast forecast) {}
+
+    /// In a cluster that did not exist when the plan was made, looks up external objects and the digests of images. Changes nothing.
+    record ResolveReferences(StackSpec stack) implements StackStep {
         @Override
         public PlannedChange planned() {
-            Stream<String> subnets =
-                    body.objects("IPAM", "Config").stream().map(pool -> pool.text("Subnet"));
+            return PlannedChange.keep("stack", stack.name(), "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            StackChecks.requireExternal(stack, LiveStack.of(run.manager()));
+            run.resolveImages(stack);
+        }
+    }
+
+    record BuildImage(ServiceBuild build) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create("image", build.image(), "built on a node");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.build(build);
+        }
+    }
+
+    record CreateNetwork(NetworkSpec spec) implements StackStep {
+        @Override
+        public PlannedChange planned() {
             return PlannedChange.create(
                     "network",
-                    name,
-                    Stream.concat(Stream.of(body.text("Driver")), subnets)
+                    spec.name(),
+                    Stream.concat(
+                                    Stream.of(spec.driver()),
+                                    spec.ranges().stream().map(NetworkSpec.Range::subnet))
                             .collect(Collectors.joining(", ")));
         }
-    }
 
-    record CreateFile(Kind kind, String name, JsonObject spec) implements StackStep {
         @Override
-        public PlannedChange planned() {
-            return PlannedChange.create(kind.word(), name, "");
-        }
-    }
-
-    /// Sends a secret or config again: only the cluster can compare the content; it also sets the labels.
-    ///
-    /// @param relabelled whether the labels differ
-    record RepeatFile(SharedFile live, JsonObject spec, boolean relabelled) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            return relabelled
-                    ? PlannedChange.update(live.kind().word(), live.name(), "labels")
-                    : PlannedChange.keep(live.kind().word(), live.name(), "");
-        }
-    }
-
-    record CreateService(String name, JsonObject spec) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            var text =
-                    new StringBuilder(
-                                    spec.has("Labels", BackupJob.LABEL)
-                                            ? "backups of " + spec.text("Labels", BackupJob.LABEL)
-                                            : spec.text("Labels", StackSpec.IMAGE_LABEL))
-                            .append(", ")
-                            .append(ServiceSummary.describeMode(spec));
-            PublishedPort.in(spec).forEach(port -> text.append(", ").append(port));
-            return PlannedChange.create("service", name, text.toString());
-        }
-    }
-
-    /// @param differences in the API's names
-    record UpdateService(String id, String name, JsonObject spec, List<String> differences)
-            implements StackStep {
-        public UpdateService {
-            differences = List.copyOf(differences);
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            String id = manager.networks().create(spec);
+            run.onFailure(() -> manager.networks().remove(id));
         }
 
         @Override
-        public PlannedChange planned() {
-            return PlannedChange.update("service", name, "").with(differences);
-        }
-    }
-
-    /// @param before the first service that needs it
-    record Await(Dependency dependency, String before) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.keep("wait", "", "until " + dependency.text());
-        }
-    }
-
-    record RemoveService(String id, String name) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.remove("service", name, "");
-        }
-    }
-
-    record RemoveFile(Kind kind, String id, String name) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.remove(kind.word(), name, "");
-        }
-    }
-
-    record RemoveNetwork(String id, String name) implements StackStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.remove("network", name, "");
+        public String input() {
+            return SpecCodec.NETWORK.toJson(spec);
         }
     }
 
@@ -121,11 +103,247 @@ public sealed interface StackStep {
             return PlannedChange.keep("network", name, "").with(List.of(difference()));
         }
 
-        /// The difference and the remedy.
-        String difference() {
+        @Override
+        public void execute(StackRun run) {
+            run.out().warn("network " + name + " stays as it is: " + difference());
+        }
+
+        private String difference() {
             return "the file says "
                     + String.join(", ", differences)
                     + ", and a network does not change: remove the stack, or name another network";
+        }
+    }
+
+    record CreateFile(FileSpec spec) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create(spec.kind().toString(), spec.name(), "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            String id = manager.files().create(spec);
+            run.onFailure(() -> manager.files().remove(SharedFile.Kind.of(spec.kind()), id));
+        }
+
+        @Override
+        public String input() {
+            return SpecCodec.file(spec.kind()).toJson(spec);
+        }
+    }
+
+    record RelabelFile(SharedFile file, Map<String, String> labels) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(file.kind().word(), file.name(), "labels");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.manager().files().change(file, spec -> spec.withLabels(labels));
+        }
+
+        @Override
+        public String input() {
+            return new TreeMap<>(labels).toString();
+        }
+    }
+
+    record CreateService(ServiceSpec spec) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            var words = new StringJoiner(", ");
+            words.add(
+                    BackupSpecs.findVolume(spec)
+                            .map(volume -> "backups of " + volume)
+                            .orElse(
+                                    spec.labels()
+                                            .getOrDefault(StackSpec.IMAGE_LABEL, spec.program())));
+            words.add(ServiceSummary.describeMode(spec));
+            PublishedPort.in(spec).forEach(port -> words.add(port.toString()));
+            return PlannedChange.create("service", spec.name(), words.toString());
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            String id =
+                    manager.services()
+                            .create(
+                                    ResourceKind.withFileIds(manager, run.withDigest(spec, "")),
+                                    run.login(spec));
+            run.onFailure(() -> manager.services().remove(id));
+        }
+
+        @Override
+        public Optional<ServiceSpec> deployed() {
+            return Optional.of(spec);
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            forecast.addService(spec);
+        }
+    }
+
+    /// @param differences the lines that the plan shows
+    record UpdateService(String id, ServiceSpec spec, List<String> differences)
+            implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update("service", spec.name(), "").with(differences);
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            ServiceSpec wanted = ResourceKind.withFileIds(manager, spec);
+            manager.services()
+                    .changeTyped(
+                            id,
+                            live -> {
+                                BackupSpecs.findPasswordWarning(live, spec)
+                                        .ifPresent(run.out()::warnOnce);
+                                return Reconciler.reconcile(
+                                                live,
+                                                run.withDigest(wanted, live.image()),
+                                                Ownership.WHOLE)
+                                        .spec();
+                            },
+                            run.login(spec));
+        }
+
+        @Override
+        public Optional<ServiceSpec> deployed() {
+            return Optional.of(spec);
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            forecast.changeService(id, _ -> spec);
+        }
+    }
+
+    record RerunJob(ServiceSummary job) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update("job", job.name(), "run again: its last run failed");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            // another command may have started it since the plan was made
+            if (JobStart.hasFailed(manager, manager.services().require(job.id()))) {
+                JobStart.start(manager, job);
+            }
+        }
+    }
+
+    /// @param changed whether the plan deploys the awaited service
+    /// @param remaining the services that the plan deploys afterwards; the first one needs the dependency
+    record Await(Dependency dependency, boolean changed, List<String> remaining)
+            implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.keep("wait", "", "until " + dependency.text());
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.keepCreated(); // a service that fails stays, with its logs
+            try {
+                run.await(dependency, changed);
+            } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
+                if (dependency.required()) {
+                    throw e.withDetail(
+                            e.detail().map(detail -> detail + "\n").orElse("")
+                                    + "not deployed: "
+                                    + String.join(", ", remaining));
+                }
+                run.out()
+                        .warn(
+                                remaining.getFirst()
+                                        + " continues without "
+                                        + dependency.service()
+                                        + ": "
+                                        + e.getMessage());
+            }
+        }
+    }
+
+    record RemoveService(String id, String name) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove("service", name, "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.manager().services().remove(id);
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            forecast.removeService(id);
+        }
+    }
+
+    record RemoveFile(SharedFile file) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(file.kind().word(), file.name(), "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.keepCreated(); // everything new is deployed by now
+            run.manager().files().remove(file.kind(), file.id());
+        }
+    }
+
+    /// Retries for a while, because tasks that are stopping still use their networks.
+    record RemoveNetwork(String id, String name) implements StackStep {
+        private static final Duration INTERVAL = Duration.ofMillis(200);
+        private static final Duration TIMEOUT = Duration.ofMinutes(1);
+        private static final Duration NOTICE_DELAY = Duration.ofSeconds(2);
+
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove("network", name, "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.keepCreated();
+            Deadline deadline = Deadline.in(TIMEOUT);
+            Deadline notice = Deadline.in(NOTICE_DELAY);
+            while (true) {
+                try {
+                    run.manager().networks().remove(id);
+                    return;
+                } catch (BeltException.NotFound _) {
+                    return; // already removed
+                } catch (BeltException.InvalidInput
+                        | BeltException.Conflict
+                        | BeltException.MissingCredentials // 403: it has active endpoints
+                        | BeltException.OperationFailed e) {
+                    run.checkStop();
+                    if (notice.passed()) {
+                        notice = Deadline.in(TIMEOUT);
+                        run.out()
+                                .say(
+                                        "network "
+                                                + name
+                                                + " is in use: waiting for its tasks to end");
+                    }
+                    if (!deadline.pause(INTERVAL)) {
+                        throw e;
+                    }
+                }
+            }
         }
     }
 
@@ -134,6 +352,14 @@ public sealed interface StackStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create("claim", volume, effect);
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            var claims = new ClaimChanges(run.manager());
+            if (claims.reserve(this)) {
+                run.onFailure(() -> claims.release(volume));
+            }
         }
     }
 
@@ -144,6 +370,31 @@ public sealed interface StackStep {
                     "claim",
                     claim.volume(),
                     "the data stays on " + claim.hostname() + ", and tasks may start elsewhere");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            new ClaimChanges(run.manager()).release(claim.volume());
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            forecast.releaseClaim(claim.volume());
+        }
+    }
+
+    record ReassignClaims(Relocation.Reassignment reassignment) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "claim",
+                    String.join(", ", reassignment.volumes()),
+                    "moves to " + reassignment.to() + " without its data");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.reassign(reassignment);
         }
     }
 
@@ -158,6 +409,9 @@ public sealed interface StackStep {
                             + volume
                             + " is claimed and does not allow overlap");
         }
+
+        @Override
+        public void execute(StackRun run) {}
     }
 
     /// Something that stays as it is.
@@ -166,13 +420,8 @@ public sealed interface StackStep {
         public PlannedChange planned() {
             return PlannedChange.keep(kind, name, why);
         }
-    }
 
-    /// Done by {@link StackBuilds}; the other steps are then planned again, with its digest.
-    record BuildImage(String name) implements StackStep {
         @Override
-        public PlannedChange planned() {
-            return PlannedChange.create("image", name, "built on a node");
-        }
+        public void execute(StackRun run) {}
     }
 }

@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
@@ -10,11 +9,13 @@ import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.SingleWriterRule;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.ServiceVolumes;
-import belt.spec.json.SpecCodec;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,32 +28,37 @@ import java.util.stream.Stream;
 /// The part of a cluster's state that determines which volumes a deployment claims.
 ///
 /// @param services all services of the cluster
+/// @param previousSpecs by service name
 /// @param claims by volume name
 /// @param copies for each volume, the ids of the nodes that have data in it or use it
 /// @param reported the volumes that a node has reported to be on its own disk
 public record VolumeState(
         List<PlannedNode> nodes,
         List<ServiceVolumes> services,
+        Map<String, ServiceSpec> previousSpecs,
         Map<String, ClaimSummary> claims,
         Map<String, Set<String>> copies,
         Set<String> reported) {
     /// A cluster that does not exist yet.
     public static final VolumeState EMPTY =
-            new VolumeState(List.of(), List.of(), Map.of(), Map.of(), Set.of());
+            new VolumeState(List.of(), List.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
     /// @param specs the services to deploy; only their volumes are looked for
     public static VolumeState read(
-            ClusterClient manager, List<ServiceSummary> services, Collection<JsonObject> specs) {
+            ClusterClient manager, List<ServiceSummary> services, Collection<ServiceSpec> specs) {
         List<ServiceVolumes> live =
-                services.stream().map(each -> new ServiceVolumes(each.spec())).toList();
+                services.stream().map(each -> new ServiceVolumes(each.typedSpec())).toList();
         List<String> names =
                 specs.stream().flatMap(spec -> new ServiceVolumes(spec).used().stream()).toList();
         if (names.isEmpty()) {
-            return new VolumeState(List.of(), live, Map.of(), Map.of(), Set.of());
+            return new VolumeState(List.of(), live, Map.of(), Map.of(), Map.of(), Set.of());
         }
         List<NodeSummary> nodes = manager.nodes().list();
         var claims = new TreeMap<String, ClaimSummary>();
         manager.volumes().claims().forEach(claim -> claims.put(claim.volume(), claim));
+        var previous = new HashMap<String, ServiceSpec>();
+        services.forEach(
+                each -> each.previousSpec().ifPresent(spec -> previous.put(each.name(), spec)));
         var reported = new HashSet<String>();
         var copies = new TreeMap<String, Set<String>>();
         List<String> unclaimed = names.stream().filter(name -> !claims.containsKey(name)).toList();
@@ -67,7 +73,7 @@ public record VolumeState(
                 }
             });
             for (ServiceSummary service : services) {
-                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses)) {
+                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.typedSpec())::uses)) {
                     addRunning(manager, service, copies);
                 }
             }
@@ -75,19 +81,20 @@ public record VolumeState(
             copies.values().forEach(holders -> holders.retainAll(ids));
         }
         return new VolumeState(
-                nodes.stream().map(PlannedNode::of).toList(), live, claims, copies, reported);
+                nodes.stream().map(PlannedNode::of).toList(),
+                live,
+                previous,
+                claims,
+                copies,
+                reported);
     }
 
     /// Reports lag behind tasks, and older nodes send none.
     private static void addRunning(
             ClusterClient manager, ServiceSummary service, Map<String, Set<String>> copies) {
         for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(service.id())))) {
-            var volumes =
-                    new ServiceVolumes(
-                            JsonObject.of(
-                                    SpecCodec.SERVICE.encode(
-                                            service.typedSpec().changeTask(_ -> task.spec()))));
-            for (ServiceVolumes.Mount mount : volumes.mounts()) {
+            var volumes = new ServiceVolumes(service.typedSpec().withTask(task.spec()));
+            for (ServiceVolumes.VolumeMount mount : volumes.mounts()) {
                 if (task.running() && mount.plain()) {
                     copies.computeIfAbsent(
                                     ClaimLabel.filled(mount.volume(), "", task.slot()),
@@ -107,6 +114,7 @@ public record VolumeState(
                                 machines.stream().filter(each -> !known.contains(each.name())))
                         .toList(),
                 services,
+                previousSpecs,
                 claims,
                 copies,
                 reported);
@@ -130,6 +138,11 @@ public record VolumeState(
 
     Optional<ServiceVolumes> findService(String name) {
         return services.stream().filter(each -> each.service().equals(name)).findFirst();
+    }
+
+    Optional<ServiceVolumes> findLastRun(String service) {
+        return findService(service)
+                .map(live -> SingleWriterRule.lastRun(live.spec(), previousSpecs.get(service)));
     }
 
     Optional<PlannedNode> findNode(String id) {

@@ -1,9 +1,7 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.shell.PackageScripts;
@@ -51,20 +49,6 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
         return settings.volume();
     }
 
-    /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
-    public static List<String> commandForOlderNodes(BackupSettings settings) {
-        return List.of(
-                "sh",
-                "-c",
-                script("backup-on-older-node.sh"),
-                "backup-on-older-node",
-                settings.volume(),
-                settings.repository(),
-                settings.service(),
-                settings.before(),
-                Long.toString(settings.beforeTimeout().toSeconds()));
-    }
-
     List<String> restoreCommandForOlderNodes(String snapshot, String directory) {
         return List.of(
                 "sh",
@@ -81,16 +65,6 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
         return PackageScripts.ensureProgram("restic")
                 .then(ShellScript.load(BackupJob.class, name))
                 .text();
-    }
-
-    /// The name of the secret with the repository's password; empty for other services.
-    public static Optional<String> findPassword(JsonObject spec) {
-        return spec.objects(ServiceField.container("Secrets")).stream()
-                .filter(each ->
-                        spec.has("Labels", LABEL)
-                                && each.text("File", "Name").equals(BackupSettings.PASSWORD))
-                .map(each -> each.text("SecretName"))
-                .findFirst();
     }
 
     /// The label that assigns an object to the job's stack.

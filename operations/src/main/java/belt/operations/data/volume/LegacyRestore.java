@@ -12,7 +12,7 @@ import belt.model.VolumeIdentity;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.applications.service.Convergence;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provision.ssh.SshSession;
@@ -82,7 +82,7 @@ record LegacyRestore(
                                                         snapshot, directory))
                                         .json());
         try {
-            new Convergence(context, apis).awaitRun(name);
+            new ApplicationsWiring(context).convergence().awaitRun(name);
             for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(id)))) {
                 BackupRepository.log(manager, task).forEach(context.out()::say);
             }

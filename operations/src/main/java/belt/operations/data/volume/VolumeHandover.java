@@ -13,6 +13,7 @@ import belt.model.VolumeIdentity;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.Convergence;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
@@ -154,7 +155,7 @@ public final class VolumeHandover {
         Thread watcher =
                 Thread.ofVirtual().name("volume-downtime").start(() -> watchStart(startedAtNanos));
         try {
-            new Convergence(context, apis).await(services(), Progress.NONE, false);
+            new ApplicationsWiring(context).convergence().await(services(), Progress.NONE, false);
         } finally {
             watcher.interrupt();
         }

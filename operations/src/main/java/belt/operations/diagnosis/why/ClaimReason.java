@@ -8,8 +8,8 @@ import belt.client.TaskSummary;
 import belt.model.Availability;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.ServiceVolumes;
 import belt.operations.access.api.NodeIndex;
-import belt.operations.applications.relocation.ServiceVolumes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ record ClaimReason(String reason, String next) {
             ServiceSummary service,
             List<TaskSummary> tasks,
             NodeIndex nodes) {
-        var volumes = new ServiceVolumes(service.spec());
+        var volumes = new ServiceVolumes(service.typedSpec());
         List<List<String>> waiting =
                 tasks.stream()
                         .filter(Reasons::isUnplaced)

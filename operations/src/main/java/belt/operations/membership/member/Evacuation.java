@@ -9,13 +9,13 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSpec;
+import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
+import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.data.volume.ClaimReassigner;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
@@ -217,7 +217,7 @@ public final class Evacuation {
 
     private static long countUsers(
             ServiceSummary service, List<TaskSummary> tasks, Set<String> volumes) {
-        var used = new ServiceVolumes(service.spec());
+        var used = new ServiceVolumes(service.typedSpec());
         return tasks.stream()
                 .filter(task -> task.serviceId().equals(service.id()))
                 .filter(task -> !Collections.disjoint(volumes, used.usedIn(task.slot())))
@@ -243,7 +243,7 @@ public final class Evacuation {
         return client.services().list().stream()
                 .filter(service -> service.mode().equals("replicated"))
                 .filter(service ->
-                        claimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses))
+                        claimed.stream().anyMatch(new ServiceVolumes(service.typedSpec())::uses))
                 .collect(
                         Collectors.toMap(
                                 ServiceSummary::id,

@@ -1,6 +1,6 @@
 package belt.operations.up.clusterfile;
 
-import belt.client.ServiceDocument;
+import belt.model.ServiceSpec;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
@@ -146,9 +146,9 @@ public record ClusterFile(
     /// A service, with details that only the file has.
     ///
     /// @param wanted the service; of keys that are missing the default
-    /// @param given the file's short keys, and the {@link belt.client.ServiceField#key} of each field that it sets with those of compose
+    /// @param given the file's short keys, and the {@link belt.spec.ServiceField#key} of each field that it sets with those of compose
     /// @param where the place in the file, for messages
-    public record Service(ServiceDocument wanted, Set<String> given, String where) {
+    public record Service(ServiceSpec wanted, Set<String> given, String where) {
         public Service {
             given = Set.copyOf(given);
         }

@@ -1,16 +1,16 @@
 package belt.operations.up.clusterfile;
 
-import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.core.ByteSize;
 import belt.core.Constraint;
 import belt.core.ShellWords;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.operations.applications.compose.SingleService;
-import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.PartialOwnership;
+import belt.spec.ServiceField;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ServiceEntry {
     private final YamlNode part;
     private final Map<String, YamlNode> keys;
     private final Set<String> given = new HashSet<>();
-    private ServiceDocument service;
+    private ServiceSpec service;
 
     private ServiceEntry(String name, YamlNode part) {
         this.part = part;
@@ -52,8 +52,8 @@ final class ServiceEntry {
                         && part.require(keys, "runtime").read(ServiceEntry::isExec);
         this.service =
                 exec
-                        ? ServiceDocument.ofProcess(name, command(part.require(keys, "command")))
-                        : ServiceDocument.ofImage(name, part.require(keys, "image").text());
+                        ? ServiceSpec.ofProcess(name, command(part.require(keys, "command")))
+                        : ServiceSpec.ofImage(name, part.require(keys, "image").text());
     }
 
     /// @param folder what its paths are relative to
@@ -85,30 +85,35 @@ final class ServiceEntry {
             }
         });
         if (keys.containsKey("mode") && part.require(keys, "mode").read(ServiceEntry::isGlobal)) {
-            service = service.asGlobal();
+            service = service.withMode(new ServiceMode.Global());
         }
     }
 
-    private ServiceDocument with(String key, YamlNode value) {
+    private ServiceSpec with(String key, YamlNode value) {
         return switch (key) {
             case "command" -> service.withCommand(command(value));
             case "replicas" -> service.withReplicas(value.number(0, 1_000_000));
             case "ports" ->
                     service.withPorts(
                             value.elements().stream()
-                                    .map(each -> each.read(PublishedPort::parse))
+                                    .map(each -> each.read(PublishedPort::parse).config())
                                     .toList());
-            case "env" -> service.with(ServiceField.ENV, env(value));
+            case "env" -> service.changeContainer(container -> container.env(env(value)));
             case "constraints" ->
-                    service.with(
-                            ServiceField.CONSTRAINTS,
+                    service.withConstraints(
                             value.elements().stream()
                                     .map(each -> each.read(Constraint::check))
                                     .toList());
-            case "labels" -> service.with(ServiceField.LABELS, value.texts());
+            case "labels" -> service.withLabels(value.texts());
             case "memory" ->
-                    service.withLimit(ServiceField.MEMORY, value.read(ByteSize::parse).bytes());
-            case "cpus" -> service.withLimit(ServiceField.CPUS, value.read(ServiceEntry::cpus));
+                    service.changeTask(task ->
+                            task.withLimits(
+                                    task.limits()
+                                            .withMemoryBytes(value.read(ByteSize::parse).bytes())));
+            case "cpus" ->
+                    service.changeTask(task ->
+                            task.withLimits(
+                                    task.limits().withNanoCpus(value.read(ServiceEntry::cpus))));
             default -> service;
         };
     }
@@ -134,22 +139,19 @@ final class ServiceEntry {
                                                         "tag:yaml.org,2002:str"),
                                                 each.getValue()))
                                 .toList());
-        JsonObject keysOfCompose = SingleService.read(service.name(), rest, folder);
-        ServiceDocument said = StackSpec.alone(service.name(), keysOfCompose);
-        ServiceDocument silent = StackSpec.alone(service.name(), JsonObject.empty());
-        for (ServiceField field : ServiceField.values()) {
-            if (field != ServiceField.MODE && !said.find(field).equals(silent.find(field))) {
-                give(field == service.commandField() ? "command" : field.key());
-                service = service.withFrom(said, field);
+        SingleService compose = SingleService.read(service.name(), rest, folder);
+        ServiceSpec said = compose.spec();
+        for (ServiceField field : compose.fields()) {
+            give(PartialOwnership.key(field, service));
+            if (field != ServiceField.MODE) {
+                service = field.copy(said, service);
             }
         }
-        for (String key : List.of("mode", "replicas")) {
-            if (keysOfCompose.has("deploy", key)) {
-                give(key);
-                if (said.global() || said.job() || (key.equals("replicas") && !service.global())) {
-                    service = service.withFrom(said, ServiceField.MODE);
-                }
-            }
+        if (compose.setsReplicas()) {
+            give("replicas");
+        }
+        if (said.global() || said.job() || (compose.setsReplicas() && !service.global())) {
+            service = service.withMode(said.mode());
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.BeltException;
 import belt.core.json.Json;
-import belt.operations.workspace.file.Compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.operations.applications.stack.DockerRecorder;
 import belt.operations.applications.stack.Requests;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +67,8 @@ class ComposeJudgedIT {
         Environment environment = SilentEnvironment.of(folder, ProjectGenerator.ENV, "");
         var reader = new ComposeReader(project.given, List.of(), folder, environment);
         try {
-            StackSpec.of("st", ComposeReader.read(project.given, folder, environment), environment);
+            ProjectConverter.convert(
+                    "st", ComposeReader.read(project.given, folder, environment), environment);
         } catch (BeltException.InvalidInput _) {
             count("belt: refused");
         } catch (RuntimeException e) {
@@ -110,7 +108,7 @@ class ComposeJudgedIT {
                                                 folder,
                                                 "stack",
                                                 Meaning.inOrder(requests(ours, environment)),
-                                                Meaning.inOrder(theirs));
+                                                Meaning.inOrder(Requests.understood(theirs)));
                                     }
                                 }));
     }
@@ -118,7 +116,7 @@ class ComposeJudgedIT {
     /// Compose passes over the `!reset` of a variable that was written in a list, and belt follows it.
     private static Map<String, JsonObject> withoutReset(
             Map<String, JsonObject> theirs, Map<String, JsonObject> ours, Set<String> reset) {
-        String[] path = ServiceField.container("Env");
+        String[] path = Requests.container("Env");
         theirs.forEach((name, spec) -> {
             List<String> own =
                     ours.getOrDefault(name, JsonObject.empty()).texts(path).stream()
@@ -138,7 +136,7 @@ class ComposeJudgedIT {
     }
 
     private static Map<String, JsonObject> requests(Compose compose, Environment environment) {
-        return Requests.of(StackSpec.of("st", compose, environment));
+        return Requests.of(ProjectConverter.convert("st", compose, environment));
     }
 
     private Optional<Compose> read(Path folder, String judge, Supplier<Compose> reading) {

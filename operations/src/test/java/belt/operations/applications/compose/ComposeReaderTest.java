@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.json.Json;
-import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.operations.applications.stack.Requests;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -45,23 +44,23 @@ final class Meaning {
             port.put(port.has("Protocol") ? port.text("Protocol") : "tcp", "Protocol");
             port.put(port.has("PublishMode") ? port.text("PublishMode") : "ingress", "PublishMode");
         }
-        List<JsonObject> mounts = spec.objects(ServiceField.container("Mounts"));
+        List<JsonObject> mounts = spec.objects(Requests.container("Mounts"));
         mounts.forEach(
                 mount -> mount.put(Path.of(mount.text("Target")).normalize().toString(), "Target"));
-        List<JsonObject> secrets = spec.objects(ServiceField.container("Secrets"));
+        List<JsonObject> secrets = spec.objects(Requests.container("Secrets"));
         secrets.forEach(secret ->
                 secret.put(
                         Path.of("/run/secrets").resolve(secret.text("File", "Name")).toString(),
                         "File",
                         "Name"));
-        List<JsonObject> networks = spec.objects(ServiceField.NETWORKS.path());
+        List<JsonObject> networks = spec.objects("TaskTemplate", "Networks");
         networks.forEach(network -> set(network, "Aliases"));
-        set(spec, ServiceField.container("Hosts"));
-        set(spec, ServiceField.CONSTRAINTS.path());
+        set(spec, Requests.container("Hosts"));
+        set(spec, "TaskTemplate", "Placement", "Constraints");
         return spec.put(sorted(ports), "EndpointSpec", "Ports")
-                .put(sorted(mounts), ServiceField.container("Mounts"))
-                .put(sorted(secrets), ServiceField.container("Secrets"))
-                .put(networks, ServiceField.NETWORKS.path());
+                .put(sorted(mounts), Requests.container("Mounts"))
+                .put(sorted(secrets), Requests.container("Secrets"))
+                .put(networks, "TaskTemplate", "Networks");
     }
 
     private static void set(JsonObject object, String... path) {
@@ -80,8 +79,8 @@ final class Meaning {
             for (String[] path :
                     List.of(
                             new String[] {"EndpointSpec", "Ports"},
-                            ServiceField.container("Secrets"),
-                            ServiceField.container("Configs"))) {
+                            Requests.container("Secrets"),
+                            Requests.container("Configs"))) {
                 spec.put(sorted(spec.objects(path)), path);
             }
         }

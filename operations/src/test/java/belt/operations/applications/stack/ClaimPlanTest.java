@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ClaimSummary;
-import belt.client.JsonObject;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.operations.Summaries;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,7 @@ class ClaimPlanTest {
 
     private StackSpec wanted(String text) {
         Environment io = SilentEnvironment.of(folder, Map.of(), text);
-        return StackSpec.of("shop", ComposeReader.read(List.of("-"), folder, io), io);
+        return ProjectConverter.convert("shop", ComposeReader.read(List.of("-"), folder, io), io);
     }
 
     private StackSpec stack(String services, String volume) {
@@ -46,10 +47,11 @@ class ClaimPlanTest {
         return ClaimPlan.of(stack(services, volume), state, StackPlan.Leftovers.KEEP);
     }
 
-    private static VolumeState running(Map<String, JsonObject> specs, String... copies) {
+    private static VolumeState running(Map<String, ServiceSpec> specs, String... copies) {
         return new VolumeState(
                 NODES,
                 specs.values().stream().map(ServiceVolumes::new).toList(),
+                Map.of(),
                 Map.of(),
                 Map.of("shop_data", Set.of(copies)),
                 Set.of());
@@ -124,7 +126,7 @@ class ClaimPlanTest {
 
     @Test
     void anExistingStackIsLeftAsItIsWithANotice() {
-        Map<String, JsonObject> old = stack("a: {DATA}", "").services();
+        Map<String, ServiceSpec> old = stack("a: {DATA}", "").services();
         ClaimPlan plan = plan("a: {DATA}", "", running(old));
         assertThat(plan.specs()).isEqualTo(old);
         assertThat(plan.notices())
@@ -196,6 +198,7 @@ class ClaimPlanTest {
                 new VolumeState(
                         NODES,
                         List.of(),
+                        Map.of(),
                         Map.of(
                                 "d1",
                                 new ClaimSummary("d1", 1, "n1", "n1", false, null, false),

@@ -2,40 +2,32 @@ package belt.operations.applications.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
+import belt.model.ServiceSpec;
 import belt.model.scale.Autoscale;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReconcilerTest {
-    private static ServiceDocument running(String... command) {
-        return ServiceDocument.ofImage("web", "hello").withCommand(List.of(command));
+    private static ServiceSpec running(String... command) {
+        return ServiceSpec.ofImage("web", "hello").withCommand(List.of(command));
     }
 
-    private static ServiceDocument spreading(String... labels) {
-        return new ServiceDocument(
-                running()
-                        .json()
-                        .put(
-                                Stream.of(labels)
-                                        .map(each ->
-                                                Map.of("Spread", Map.of("SpreadDescriptor", each)))
-                                        .toList(),
-                                ServiceField.PREFERENCES.path()));
+    private static ServiceSpec spreading(String... labels) {
+        return running()
+                .changeTask(task ->
+                        task.withPlacement(task.placement().withSpreadOver(List.of(labels))));
     }
 
     @Test
     void aReorderedCommandIsShownWithoutItsSecrets() {
         assertThat(
-                        Reconciler.owned(
+                        Reconciler.reconcile(
                                         running("--port=1", "--password=hunter2"),
                                         running("--password=hunter2", "--port=1"),
-                                        Map.of())
-                                .changes())
+                                        Ownership.WHOLE)
+                                .lines())
                 .hasSize(2)
                 .allSatisfy(
                         line -> assertThat(line).contains("--port=1").doesNotContain("hunter2"));
@@ -44,55 +36,62 @@ class ReconcilerTest {
     @Test
     void theOrderOfPreferencesCounts() {
         assertThat(
-                        Reconciler.owned(
+                        Reconciler.reconcile(
                                         spreading("zone", "rack"),
                                         spreading("rack", "zone"),
-                                        Map.of())
-                                .changes())
+                                        Ownership.WHOLE)
+                                .lines())
                 .hasSize(2);
         assertThat(
-                        Reconciler.owned(
+                        Reconciler.reconcile(
                                         spreading("zone", "rack"),
                                         spreading("zone", "rack"),
-                                        Map.of())
-                                .changes())
+                                        Ownership.WHOLE)
+                                .lines())
                 .isEmpty();
     }
 
     @Test
     void whereAWordEndsCounts() {
         assertThat(
-                        Reconciler.shared(
+                        Reconciler.reconcile(
                                         running("rm", "a b"),
                                         running("rm", "a", "b"),
-                                        Set.of("command"),
-                                        AppliedService.of(Set.of("command"), running("rm", "a b")))
+                                        new PartialOwnership(
+                                                Set.of("command"),
+                                                AppliedService.of(
+                                                        Set.of("command"), running("rm", "a b"))))
                                 .changes())
                 .containsExactly("command rm 'a b' → rm a b");
     }
 
-    private static ServiceDocument scaled(long replicas, String max) {
+    private static ServiceSpec scaled(long replicas, String max) {
         return running()
                 .withReplicas(replicas)
-                .with(
-                        ServiceField.LABELS,
-                        Map.of(Autoscale.PREFIX + "max", max, Autoscale.PREFIX + "cpus", "1"));
+                .withLabels(Map.of(Autoscale.PREFIX + "max", max, Autoscale.PREFIX + "cpus", "1"));
     }
 
-    private static long afterUp(
-            ServiceDocument live, ServiceDocument file, ServiceDocument lastFile) {
+    private static long afterUp(ServiceSpec live, ServiceSpec file, ServiceSpec lastFile) {
         Set<String> given = Set.of("replicas");
-        return Reconciler.shared(live, file, given, AppliedService.of(given, lastFile))
+        return Reconciler.reconcile(
+                        live, file, new PartialOwnership(given, AppliedService.of(given, lastFile)))
                 .spec()
                 .replicas();
     }
 
     @Test
     void replicasThatFollowTheLoadStayWithinTheNewBounds() {
-        assertThat(Reconciler.owned(scaled(7, "9"), scaled(2, "9"), Map.of()).changes()).isEmpty();
-        assertThat(Reconciler.owned(scaled(7, "9"), scaled(2, "5"), Map.of()).spec().replicas())
+        assertThat(Reconciler.reconcile(scaled(7, "9"), scaled(2, "9"), Ownership.WHOLE).lines())
+                .isEmpty();
+        assertThat(
+                        Reconciler.reconcile(scaled(7, "9"), scaled(2, "5"), Ownership.WHOLE)
+                                .spec()
+                                .replicas())
                 .isEqualTo(5);
-        assertThat(Reconciler.owned(scaled(7, "9"), scaled(0, "9"), Map.of()).spec().replicas())
+        assertThat(
+                        Reconciler.reconcile(scaled(7, "9"), scaled(0, "9"), Ownership.WHOLE)
+                                .spec()
+                                .replicas())
                 .isZero();
         assertThat(afterUp(scaled(7, "9"), scaled(2, "9"), scaled(2, "9"))).isEqualTo(7);
         assertThat(afterUp(scaled(7, "9"), running(), running()))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
@@ -33,7 +34,8 @@ class RegistryLoginsTest {
                         folder,
                         Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder + ":/bin"),
                         FILE);
-        StackSpec spec = StackSpec.of("st", ComposeReader.read(List.of("-"), folder, io), io);
+        StackSpec spec =
+                ProjectConverter.convert("st", ComposeReader.read(List.of("-"), folder, io), io);
         var logins = new TreeMap<String, String>();
         RegistryLogins.of(io, spec).forEach((image, login) -> logins.put(image, text(login)));
         return logins;

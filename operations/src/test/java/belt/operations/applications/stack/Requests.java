@@ -1,6 +1,8 @@
 package belt.operations.applications.stack;
 
 import belt.client.JsonObject;
+import belt.model.FileKind;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,12 +23,35 @@ public final class Requests {
     /// As {@link DockerRecorder#made}.
     public static Map<String, JsonObject> of(StackSpec stack) {
         var all = new TreeMap<String, JsonObject>();
-        stack.networks().forEach((name, body) -> all.put("networks " + name, body));
+        stack.networks()
+                .forEach((name, spec) ->
+                        all.put("networks " + name, JsonObject.of(SpecCodec.NETWORK.encode(spec))));
         stack.files()
-                .forEach((kind, files) ->
-                        files.forEach((name, spec) -> all.put(kind.word() + "s " + name, spec)));
-        stack.services().forEach((name, spec) -> all.put("services " + name, spec));
+                .forEach(spec ->
+                        all.put(
+                                spec.kind() + "s " + spec.name(),
+                                JsonObject.of(SpecCodec.file(spec.kind()).encode(spec))));
+        stack.services()
+                .forEach((name, spec) ->
+                        all.put("services " + name, JsonObject.of(SpecCodec.SERVICE.encode(spec))));
         return all;
+    }
+
+    /// The requests of another client as a manager understands them.
+    public static Map<String, JsonObject> understood(Map<String, JsonObject> requests) {
+        var all = new TreeMap<>(requests);
+        all.replaceAll((name, body) ->
+                switch (name.split(" ", 2)[0]) {
+                    case "networks" -> recoded(SpecCodec.NETWORK, body);
+                    case "secrets" -> recoded(SpecCodec.file(FileKind.SECRET), body);
+                    case "configs" -> recoded(SpecCodec.file(FileKind.CONFIG), body);
+                    default -> recoded(SpecCodec.SERVICE, body);
+                });
+        return all;
+    }
+
+    private static <T> JsonObject recoded(SpecCodec<T> codec, JsonObject body) {
+        return JsonObject.of(codec.encode(codec.parse(body.members())));
     }
 
     /// Path → value, without members that say nothing.
@@ -62,5 +87,10 @@ public final class Requests {
                 values.put(path, text);
             }
         }
+    }
+
+    /// The path of a member of the container in a request.
+    public static String[] container(String member) {
+        return new String[] {"TaskTemplate", "ContainerSpec", member};
     }
 }

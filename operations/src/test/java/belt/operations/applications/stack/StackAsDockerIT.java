@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.workspace.invocation.Environment;
 import java.io.File;
@@ -94,13 +95,14 @@ class StackAsDockerIT {
         words.add("st");
         try (DockerRecorder cluster = DockerRecorder.start()) {
             assertThat(cluster.run(words, env())).doesNotStartWith("failed");
-            assertThat(ours(files)).isEqualTo(Requests.values(cluster.made()));
+            assertThat(ours(files)).isEqualTo(Requests.values(Requests.understood(cluster.made())));
         }
     }
 
     private Map<String, String> ours(List<String> names) {
         Environment io = SilentEnvironment.of(FOLDER, env(), "");
         return Requests.values(
-                Requests.of(StackSpec.of("st", ComposeReader.read(names, FOLDER, io), io)));
+                Requests.of(
+                        ProjectConverter.convert("st", ComposeReader.read(names, FOLDER, io), io)));
     }
 }

@@ -7,21 +7,26 @@ import belt.client.JsonObject;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
-import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.ServiceSpec;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.ServiceDefaults;
+import belt.spec.json.SpecCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackPlanTest {
     private static final String SHOP =
@@ -51,77 +56,48 @@ class StackPlanTest {
 
     private StackSpec wanted(String text) {
         Environment io = SilentEnvironment.of(folder, Map.of(), text);
-        return StackSpec.of("shop", ComposeReader.read(List.of("-"), folder, io), io);
+        return ProjectConverter.convert("shop", ComposeReader.read(List.of("-"), folder, io), io);
     }
 
     /// A cluster where a stack was deployed, with what managers add to it.
     private static LiveStack deployed(StackSpec wanted) {
-        var networks = new ArrayList<NetworkSummary>();
-        wanted.networks()
-                .forEach((name, body) ->
-                        networks.add(
-                                new NetworkSummary(
-                                        "id-" + name,
-                                        name,
-                                        "swarm",
-                                        "overlay",
-                                        body.textMap("Labels"),
-                                        body)));
-        var services = new ArrayList<ServiceSummary>();
-        wanted.services()
-                .forEach((name, spec) -> {
-                    JsonObject stored = JsonObject.of(spec.members());
-                    stored.put("container", "TaskTemplate", "Runtime");
-                    stored.put("default", "TaskTemplate", "ContainerSpec", "Isolation");
-                    stored.put("vip", "EndpointSpec", "Mode");
-                    stored.put(3L, "TaskTemplate", "ForceUpdate");
-                    List<JsonObject> attachments = stored.objects("TaskTemplate", "Networks");
-                    attachments.forEach(each -> each.put("id-" + each.text("Target"), "Target"));
-                    stored.put(attachments, "TaskTemplate", "Networks");
-                    if (stored.has("UpdateConfig")) {
-                        stored.put("pause", "UpdateConfig", "FailureAction");
-                    }
-                    if (stored.has("Mode", "Replicated")
-                            && !stored.has("Mode", "Replicated", "Replicas")) {
-                        stored.put(1L, "Mode", "Replicated", "Replicas");
-                    }
-                    services.add(service(name, stored));
-                });
         return new LiveStack(
-                networks,
-                Map.of(
-                        Kind.SECRET,
-                        files(Kind.SECRET, wanted),
-                        Kind.CONFIG,
-                        files(Kind.CONFIG, wanted)),
-                services);
+                wanted.networks().values().stream()
+                        .map(spec ->
+                                NetworkSummary.of(
+                                        JsonObject.of(SpecCodec.NETWORK.encode(spec))
+                                                .put("id-" + spec.name(), "Id")
+                                                .put("swarm", "Scope")))
+                        .toList(),
+                wanted.files().stream()
+                        .map(spec ->
+                                SharedFile.of(
+                                        SharedFile.Kind.of(spec.kind()),
+                                        stored(
+                                                spec.name(),
+                                                SpecCodec.file(spec.kind()).encode(spec))))
+                        .toList(),
+                wanted.services().values().stream().map(StackPlanTest::service).toList());
     }
 
-    private static ServiceSummary service(String name, JsonObject spec) {
-        return new ServiceSummary(
-                "id-" + name,
-                1,
-                name,
-                "replicated",
-                "hello",
-                1,
-                1,
-                List.of(),
-                JsonObject.empty().put(spec, "Spec"));
+    private static ServiceSummary service(ServiceSpec sent) {
+        ServiceSpec spec =
+                ServiceDefaults.insert(sent)
+                        .forceUpdated()
+                        .changeTask(task ->
+                                task.withNetworks(
+                                        task.networks().stream()
+                                                .map(each ->
+                                                        new NetworkAttachmentConfig(
+                                                                "id-" + each.target(),
+                                                                each.aliases(),
+                                                                each.driverOptions()))
+                                                .toList()));
+        return ServiceSummary.of(stored(spec.name(), SpecCodec.SERVICE.encode(spec)));
     }
 
-    private static List<SharedFile> files(Kind kind, StackSpec wanted) {
-        return wanted.files().getOrDefault(kind, Map.of()).entrySet().stream()
-                .map(each ->
-                        new SharedFile(
-                                kind,
-                                "id-" + each.getKey(),
-                                1,
-                                each.getKey(),
-                                each.getValue().textMap("Labels"),
-                                kind == Kind.CONFIG ? each.getValue().text("Data") : "",
-                                JsonObject.empty()))
-                .toList();
+    private static JsonObject stored(String name, Map<?, ?> spec) {
+        return JsonObject.empty().put("id-" + name, "ID").put(spec, "Spec");
     }
 
     private static List<String> plan(StackSpec wanted, LiveStack live) {
@@ -162,11 +138,11 @@ class StackPlanTest {
         assertThat(plan(wanted(changed), deployed(wanted(SHOP))))
                 .contains(
                         "~ service shop_web",
-                        "  - Mode.Replicas: 2",
-                        "  - TaskTemplate.ContainerSpec.Env: MODE=slow",
-                        "  - UpdateConfig.Order: start-first",
-                        "  + Mode.Replicas: 0",
-                        "  + TaskTemplate.ContainerSpec.Env: MODE=fast",
+                        "  - deploy.replicas: 2",
+                        "  - environment: MODE=slow",
+                        "  - deploy.update_config.order: start-first",
+                        "  + deploy.replicas: 0",
+                        "  + environment: MODE=fast",
                         "= service shop_migrate");
     }
 
@@ -222,10 +198,11 @@ class StackPlanTest {
         assertThat(first.steps())
                 .filteredOn(StackStep.CreateService.class::isInstance)
                 .allMatch(step ->
-                        ((StackStep.CreateService) step).spec().has("Labels", StackPlan.MARK));
-        StackSpec marked = wanted(SHOP);
-        marked.services().values().forEach(spec -> spec.put("compose", "Labels", StackPlan.MARK));
-        marked.networks().values().forEach(body -> body.put("compose", "Labels", StackPlan.MARK));
+                        ((StackStep.CreateService) step)
+                                .spec()
+                                .labels()
+                                .containsKey(StackPlan.MARK));
+        StackSpec marked = wanted(SHOP).withLabel(StackPlan.MARK, "compose");
         LiveStack live = deployed(marked);
         assertThat(plan(wanted(SHOP), live)).allMatch(line -> line.startsWith("= "));
         assertThat(StackPlan.abandoned(live, "shop")).isEmpty();
@@ -237,8 +214,10 @@ class StackPlanTest {
     /// The docker client drops labels that it does not know, so `up` does not remove its services.
     @Test
     void whatAnotherServiceUsesStays() {
-        StackSpec old = wanted(SHOP);
-        old.networks().values().forEach(body -> body.put("compose", "Labels", StackPlan.MARK));
+        StackSpec old =
+                wanted(SHOP)
+                        .withLabel(StackPlan.MARK, "compose")
+                        .mapServices(spec -> spec.withoutLabel(StackPlan.MARK));
         List<String> lines =
                 StackPlan.of(
                                 wanted(
@@ -255,10 +234,12 @@ class StackPlanTest {
     }
 
     @Test
-    void refusesWhatTheClusterWouldRefuseHalfway() throws IOException {
+    void refusesWhatTheClusterWouldRefuseHalfway() {
         LiveStack live = deployed(wanted(SHOP));
-        Files.writeString(folder.resolve("site.conf"), "port 81\n");
-        assertThatThrownBy(() -> plan(wanted(SHOP), live))
+        LiveStack foreign = deployed(wanted(SHOP).withLabel(StackSpec.LABEL, "other"));
+        assertThatThrownBy(() ->
+                        FileVersions.resolve(
+                                wanted(SHOP), foreign, (file, _) -> file.name().equals("shop_pw")))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(
                         "the config shop_site has other content in the cluster, where it never changes");
@@ -273,7 +254,7 @@ class StackPlanTest {
         var elsewhere = wanted(other);
         var moved =
                 new StackSpec(
-                        "blog", elsewhere.compose(), Map.of(), Map.of(), elsewhere.services());
+                        "blog", Map.of(), List.of(), elsewhere.services(), elsewhere.source());
         assertThat(moved.services()).containsOnlyKeys("shop_api");
         assertThatThrownBy(() -> plan(moved, live))
                 .hasMessageEndingWith("port 8080/tcp is published by shop_web already");
@@ -302,5 +283,30 @@ class StackPlanTest {
         assertThat(plan(wanted(after), deployed(wanted(before))))
                 .filteredOn(line -> line.startsWith("~"))
                 .containsExactly("~ service shop_b", "~ service shop_a");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    dnsrr               | ports: [80], deploy: {endpoint_mode: dnsrr}       | ""
+                    update config       | deploy: {mode: replicated-job, update_config: {}} | ""
+                    cannot be changed   | deploy: {mode: global}                            | ""
+                    credential_spec     | credential_spec: {file: a}                        | ""
+                    type image          | volumes: [{type: image, source: a, target: /a}]   | ""
+                    driver weave        | networks: [n]                                     | networks: {n: {driver: weave}}
+                    driver macvlan      | networks: [n]                                     | networks: {n: {driver: macvlan}}
+                    template driver erb | ""                                                | configs: {c: {content: a, template_driver: erb}}
+                    """)
+    void refusesWhatAManagerWouldRefuseAndNamesItsPlace(String message, String keys, String rest) {
+        LiveStack live = deployed(wanted(SHOP));
+        assertThatThrownBy(() ->
+                        plan(
+                                wanted("services: {web: {image: x, %s}}\n%s".formatted(keys, rest)),
+                                live))
+                .isInstanceOf(BeltException.InvalidInput.class)
+                .hasMessageMatching("-:\\d+:\\d+: .*" + message + ".*");
     }
 }

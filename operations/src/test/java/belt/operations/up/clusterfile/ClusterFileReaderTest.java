@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.core.BeltException;
+import belt.model.Resources;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,10 +36,12 @@ class ClusterFileReaderTest {
         assertThat(file.services())
                 .containsExactly(
                         new ClusterFile.Service(
-                                ServiceDocument.ofImage("web", "hello")
+                                ServiceSpec.ofImage("web", "hello")
                                         .withReplicas(4)
                                         .withPorts(
-                                                List.of(new PublishedPort(8080, 80, "tcp", false))),
+                                                List.of(
+                                                        new PublishedPort(8080, 80, "tcp", false)
+                                                                .config())),
                                 Set.of("image", "replicas", "ports"),
                                 "../examples/quickstart.yaml:17:5"));
     }
@@ -95,19 +98,24 @@ class ClusterFileReaderTest {
         assertThat(file.services())
                 .containsExactly(
                         new ClusterFile.Service(
-                                ServiceDocument.ofProcess("s", List.of("sleep", "100"))
-                                        .with(ServiceField.LABELS, Map.of("x", "y"))
-                                        .with(ServiceField.ENV, List.of("A=b"))
-                                        .with(
-                                                ServiceField.CONSTRAINTS,
-                                                List.of("node.role==worker"))
-                                        .asGlobal()
+                                ServiceSpec.ofProcess("s", List.of("sleep", "100"))
+                                        .withLabels(Map.of("x", "y"))
+                                        .changeContainer(container -> container.env(List.of("A=b")))
+                                        .withConstraints(List.of("node.role==worker"))
+                                        .withMode(new ServiceMode.Global())
                                         .withPorts(
                                                 List.of(
-                                                        new PublishedPort(0, 80, "tcp", false),
-                                                        new PublishedPort(53, 53, "udp", true)))
-                                        .withLimit(ServiceField.MEMORY, 64L << 20)
-                                        .withLimit(ServiceField.CPUS, 500_000_000),
+                                                        new PublishedPort(0, 80, "tcp", false)
+                                                                .config(),
+                                                        new PublishedPort(53, 53, "udp", true)
+                                                                .config()))
+                                        .changeTask(task ->
+                                                task.withLimits(
+                                                        new Resources(
+                                                                500_000_000,
+                                                                64L << 20,
+                                                                0,
+                                                                List.of()))),
                                 Set.of(
                                         "runtime",
                                         "command",

@@ -1,15 +1,14 @@
-package belt.operations.applications.stack;
+package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.Durations;
-import belt.core.yaml.YamlProblem;
+import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
 import belt.model.backup.BackupSettings;
-import belt.operations.data.volume.BackupJob;
-import belt.operations.workspace.file.Compose;
+import belt.operations.applications.stack.BackupSpecs;
+import belt.operations.applications.stack.StackSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,26 +19,25 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Turns `x-belt.backup` of a stack's volumes into backup jobs.
-///
-/// @param stack the name of the stack
-record StackBackups(String stack, Compose compose) {
+record BackupConverter(Namespace names) {
     private static final String DEFAULT_SCHEDULE = "0 3 * * *";
 
     private JsonObject extension(String key) {
-        return compose.content().object("volumes", key, "x-belt");
+        return names.compose().content().object("volumes", key, "x-belt");
     }
 
     private String name(String key) {
-        return StackSpec.named(stack, key, compose, "volumes");
+        return names.name("volumes", key);
     }
 
     /// Warnings about backups that protect less than they seem to.
     List<String> notices() {
         var notices = new ArrayList<>(findFolderNotice().stream().toList());
-        compose.section("services")
+        names.compose()
+                .section("services")
                 .forEach((name, service) -> {
                     List<String> paused =
-                            StackVolumes.mounted(service)
+                            VolumeConverter.mounted(service)
                                     .filter(key -> extension(key).has("backup") && pauses(key))
                                     .toList();
                     if (paused.stream()
@@ -55,7 +53,8 @@ record StackBackups(String stack, Compose compose) {
                                         + " are backed up at different moments; give them one repository to capture them together");
                     }
                 });
-        compose.section("volumes")
+        names.compose()
+                .section("volumes")
                 .forEach((key, volume) -> {
                     if (extension(key).has("backup")
                             && (volume.has("driver_opts")
@@ -72,7 +71,7 @@ record StackBackups(String stack, Compose compose) {
     /// Names the folders that backups go to: on a node's own disk they are lost with it.
     private Optional<String> findFolderNotice() {
         List<String> folders =
-                compose.section("volumes").keySet().stream()
+                names.compose().section("volumes").keySet().stream()
                         .map(key -> extension(key).text("backup", "repository"))
                         .filter(each -> each.startsWith("/"))
                         .distinct()
@@ -86,50 +85,53 @@ record StackBackups(String stack, Compose compose) {
                                 + " on the node that has the volume; unless all nodes mount one folder there, the snapshots are lost with that node, and backups fail after a move");
     }
 
-    /// The jobs that make backups, by their names.
+    /// The jobs that make backups, by the key of their volume.
     ///
     /// @throws BeltException.InvalidInput if one cannot work
-    Map<String, JsonObject> backups() {
-        var jobs = new LinkedHashMap<String, JsonObject>();
-        for (String key : compose.section("volumes").keySet()) {
+    Map<String, ServiceSpec> jobs() {
+        var jobs = new LinkedHashMap<String, ServiceSpec>();
+        for (String key : names.compose().section("volumes").keySet()) {
             if (extension(key).has("backup")) {
                 String job = key.replaceAll("[^a-zA-Z0-9_-]", "-") + "-backup";
-                if (compose.content().has("services", job)) {
-                    throw wrong(key, "its backup needs the name of the service " + job);
+                if (names.compose().content().has("services", job)) {
+                    throw names.invalidVolume(
+                            key, "its backup needs the name of the service " + job);
                 }
-                jobs.put(
-                        StackSpec.scoped(stack, job),
-                        backup(key, job, extension(key).object("backup")));
+                jobs.put(key, backup(key, job, extension(key).object("backup")));
             }
         }
         return jobs;
     }
 
-    private JsonObject backup(String key, String job, JsonObject backup) {
+    private ServiceSpec backup(String key, String job, JsonObject backup) {
         String volume = name(key);
         if (volume.contains("{{") || !ClaimLabel.isClaimable(volume)) {
-            throw wrong(key, "a backup needs a volume with one name, and it is " + volume);
+            throw names.invalidVolume(
+                    key, "a backup needs a volume with one name, and it is " + volume);
         }
         if (backup.text("repository").matches(".*://[^/]*:[^/]*@.*")) {
-            throw wrong(key, "its repository has a password in it, which everybody could read")
+            throw names.invalidVolume(
+                            key, "its repository has a password in it, which everybody could read")
                     .withDetail("name a secret with credentials:, whose lines are NAME=value");
         }
         String user =
-                compose.section("services").entrySet().stream()
-                        .filter(each -> StackVolumes.mounted(each.getValue()).anyMatch(key::equals))
+                names.compose().section("services").entrySet().stream()
+                        .filter(each ->
+                                VolumeConverter.mounted(each.getValue()).anyMatch(key::equals))
                         .min(
                                 Comparator.comparing(each ->
                                         each.getValue().text("deploy", "mode").endsWith("-job")))
-                        .map(each -> StackSpec.scoped(stack, each.getKey()))
+                        .map(each -> names.scoped(each.getKey()))
                         .orElseThrow(() ->
-                                wrong(
+                                names.invalidVolume(
                                         key,
                                         "it has a backup, and no service but global ones mounts it"));
         var secrets = new ArrayList<JsonObject>();
         for (String purpose : List.of(BackupSettings.PASSWORD, BackupSettings.CREDENTIALS)) {
             if (backup.has(purpose)) {
-                if (!compose.content().has("secrets", backup.text(purpose))) {
-                    throw wrong(key, "its " + purpose + " is not defined below secrets")
+                if (!names.compose().content().has("secrets", backup.text(purpose))) {
+                    throw names.invalidVolume(
+                                    key, "its " + purpose + " is not defined below secrets")
                             .withDetail("write the name of a secret there, not its content");
                 }
                 secrets.add(
@@ -165,16 +167,11 @@ record StackBackups(String stack, Compose compose) {
                         .put("replicated-job", "deploy", "mode")
                         .put("none", "deploy", "restart_policy", "condition")
                         .put(labels, "deploy", "labels");
-        JsonObject spec =
-                ServiceForm.of(stack, job, service, compose)
-                        .spec()
-                        .remove("Labels", StackSpec.IMAGE_LABEL)
-                        .remove(ServiceField.NETWORKS.path())
-                        .remove(ServiceField.IMAGE.path());
-        return new ServiceDocument(spec)
-                .with(ServiceField.RUNTIME, ServiceDocument.EXEC)
-                .withCommand(BackupJob.commandForOlderNodes(settings))
-                .json();
+        return new ServiceConverter(names, job, service)
+                .convert()
+                .withoutLabel(StackSpec.IMAGE_LABEL)
+                .changeTask(task -> task.withNetworks(List.of()).withRuntime(TaskRuntime.EXEC))
+                .withCommand(BackupSpecs.commandForOlderNodes(settings));
     }
 
     private boolean pauses(String key) {
@@ -185,15 +182,9 @@ record StackBackups(String stack, Compose compose) {
         String text = extension(key).text("backup", setting);
         Duration value = text.isEmpty() ? fallback : Durations.parse(text);
         if (value.toSeconds() < 1 || value.toDays() > 365) {
-            throw wrong(
+            throw names.invalidVolume(
                     key, setting + " must be between one second and one year, and it is " + text);
         }
         return value;
-    }
-
-    private BeltException wrong(String key, String why) {
-        return new BeltException.InvalidInput(
-                YamlProblem.BAD_VALUE,
-                compose.place("volumes", key) + ": volume " + key + ": " + why);
     }
 }

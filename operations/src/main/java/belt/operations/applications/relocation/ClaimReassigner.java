@@ -1,4 +1,4 @@
-package belt.operations.data.volume;
+package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
@@ -10,12 +10,13 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Convergence;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 
 /// Assigns default claims to other nodes without their data, after the operator has accepted the loss. If a command is interrupted before
 /// this step, the tasks wait for their old node.
-public record ClaimReassigner(Invocation invocation, Apis apis) {
+public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) {
     public void run(List<Relocation.Reassignment> reassignments) throws InterruptedException {
         for (Relocation.Reassignment each : reassignments) {
             String volumes = String.join(", ", each.volumes());
@@ -43,7 +44,7 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
                         .distinct()
                         .toList();
         if (!services.isEmpty()) {
-            new Convergence(invocation, apis).await(services, Progress.NONE, false);
+            convergence.await(services, Progress.NONE, false);
         }
     }
 
@@ -59,7 +60,7 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
         }
         if (claims.stream().anyMatch(ClaimSummary::moving)) {
             throw new BeltException.Conflict(
-                    VolumeProblem.IN_USE,
+                    ServiceProblem.VOLUME_MOVING,
                     "volume " + claims.getFirst().volume() + " is being moved by another command");
         }
         List<NodeSummary> nodes = manager.nodes().list();
@@ -84,13 +85,8 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
             claims.forEach(claim -> manager.volumes().putClaim(claim, target, false));
         }
         claims.forEach(claim ->
-                invocation
-                        .out()
-                        .say(
-                                "volume %s is now claimed on %s, without the data from %s"
-                                        .formatted(
-                                                claim.volume(),
-                                                target.hostname(),
-                                                claim.hostname())));
+                out.say(
+                        "volume %s is now claimed on %s, without the data from %s"
+                                .formatted(claim.volume(), target.hostname(), claim.hostname())));
     }
 }

@@ -1,4 +1,4 @@
-package belt.operations.workspace.file;
+package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import java.util.LinkedHashMap;

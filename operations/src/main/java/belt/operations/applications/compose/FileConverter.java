@@ -1,0 +1,84 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.client.SharedFile;
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.core.FileFailure;
+import belt.core.Words;
+import belt.core.yaml.YamlProblem;
+import belt.model.FileKind;
+import belt.model.FileSpec;
+import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.invocation.Environment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Converts a project's secrets or configs, and reads their content.
+record FileConverter(Namespace names, FileKind kind, Environment environment) {
+    String section() {
+        return kind + "s";
+    }
+
+    /// @throws BeltException.InvalidInput if the content cannot be read, is empty or is too large
+    FileSpec convert(String key, JsonObject file) {
+        String place = names.compose().place(section(), key);
+        if (file.has("driver")) {
+            throw new BeltException.InvalidInput(
+                            ComposeProblem.UNSUPPORTED,
+                            place + ": " + kind + " " + key + ": drivers are not supported")
+                    .withDetail("use file, environment or external instead");
+        }
+        byte[] content = content(place, key, file);
+        int maxBytes = SharedFile.Kind.of(kind).maxBytes();
+        if (content.length == 0 || content.length > maxBytes) {
+            throw new BeltException.InvalidInput(
+                    YamlProblem.BAD_VALUE,
+                    place
+                            + ": "
+                            + key
+                            + " has "
+                            + Words.count(content.length, "byte")
+                            + ", and may have 1 to "
+                            + maxBytes);
+        }
+        return new FileSpec(
+                kind,
+                names.name(section(), key),
+                names.labels(file.textMap("labels")),
+                file.text("template_driver"),
+                Bytes.of(content));
+    }
+
+    private byte[] content(String place, String key, JsonObject file) {
+        if (file.has("content")) {
+            return file.text("content").getBytes(StandardCharsets.UTF_8);
+        }
+        if (file.has("environment")) {
+            String variable = file.text("environment");
+            String value = environment.env().get(variable);
+            if (value == null) {
+                throw new BeltException.InvalidInput(
+                        YamlProblem.BAD_VALUE,
+                        place
+                                + ": "
+                                + key
+                                + " is taken from the variable "
+                                + variable
+                                + ", which is not set");
+            }
+            return value.getBytes(StandardCharsets.UTF_8);
+        }
+        Path path = Path.of(file.text("file"));
+        try {
+            return Files.readAllBytes(path);
+        } catch (IOException e) {
+            throw new BeltException.InvalidInput(
+                    FileProblem.UNREADABLE,
+                    place + ": " + path + " cannot be read: " + FileFailure.reason(e),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.model.FileKind;
+import belt.model.FileSpec;
+import belt.model.NetworkSpec;
+import belt.model.PortConfig;
+import belt.model.ServiceSpec;
+import belt.operations.applications.image.BuildSource;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.ServiceBuild;
+import belt.operations.applications.stack.StackSource;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Environment;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Converts merged compose files to a {@link StackSpec}. The files' untyped tree ends here.
+public final class ProjectConverter {
+    private final Compose compose;
+    private final Namespace names;
+    private final Map<String, ServiceSpec> services = new LinkedHashMap<>();
+    private final Map<String, NetworkSpec> networks = new LinkedHashMap<>();
+    private final Map<ObjectName, FileSpec> files = new LinkedHashMap<>();
+    private final Map<ObjectName, String> places = new HashMap<>();
+    private final Map<String, List<Dependency>> dependencies = new HashMap<>();
+    private final Map<String, ServiceBuild> builds = new LinkedHashMap<>();
+    private final Map<String, List<PortConfig>> publicPorts = new LinkedHashMap<>();
+    private final Set<ObjectName> external = new LinkedHashSet<>();
+
+    private ProjectConverter(String stack, Compose compose) {
+        this.compose = compose;
+        this.names = new Namespace(stack, compose);
+    }
+
+    /// Reads secrets, configs and build contexts.
+    ///
+    /// @throws BeltException.InvalidInput if one cannot be read, or if the files ask for something that a spec cannot express
+    public static StackSpec convert(String stack, Compose compose, Environment environment) {
+        return new ProjectConverter(stack, compose).convert(environment);
+    }
+
+    private StackSpec convert(Environment environment) {
+        for (FileKind kind : FileKind.values()) {
+            var converter = new FileConverter(names, kind, environment);
+            compose.section(converter.section())
+                    .forEach((key, file) -> addFile(converter, key, file));
+        }
+        compose.section("services").forEach(this::addService);
+        var backups = new BackupConverter(names);
+        backups.jobs()
+                .forEach((volume, job) -> {
+                    services.put(job.name(), job);
+                    places.put(
+                            ObjectName.service(job.name()),
+                            compose.place("volumes", volume) + ": backup job " + job.name());
+                });
+        var volumes = new VolumeConverter(names);
+        volumes.external().forEach(volume -> external.add(ObjectName.volume(volume)));
+        return new StackSpec(
+                names.stack(),
+                networks,
+                List.copyOf(files.values()),
+                services,
+                new StackSource(
+                        places,
+                        dependencies,
+                        builds,
+                        publicPorts,
+                        external,
+                        volumes.optedOut(),
+                        backups.notices()));
+    }
+
+    private void addFile(FileConverter converter, String key, JsonObject file) {
+        var name = ObjectName.file(converter.kind(), names.name(converter.section(), key));
+        places.put(
+                name,
+                compose.place(converter.section(), key) + ": " + converter.kind() + " " + key);
+        if (file.flag("external")) {
+            external.add(name);
+        } else {
+            files.put(name, converter.convert(key, file));
+        }
+    }
+
+    private void addService(String key, JsonObject service) {
+        String name = names.scoped(key);
+        if (service.has(BuildKeys.KEY)) {
+            var source =
+                    BuildSource.of(
+                            name, compose.place(key + "/build"), service.object(BuildKeys.KEY));
+            builds.put(
+                    name,
+                    new ServiceBuild(source, service.texts("deploy", "placement", "constraints")));
+            service.put(source.image().name(), "image");
+        }
+        var converter = new ServiceConverter(names, key, service);
+        services.put(name, converter.convert());
+        places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
+        dependencies.put(name, converter.dependencies());
+        publicPorts.put(name, converter.publicPorts());
+        converter.networkKeys().forEach(this::addNetwork);
+    }
+
+    private void addNetwork(String key) {
+        JsonObject given = compose.content().object("networks", key);
+        String name = names.name("networks", key);
+        if (compose.content().has("networks", key)) {
+            places.put(
+                    ObjectName.network(name), compose.place("networks", key) + ": network " + key);
+        }
+        if (given.flag("external")) {
+            external.add(ObjectName.network(name));
+            return;
+        }
+        JsonObject ipam = given.object("ipam");
+        List<NetworkSpec.Range> ranges =
+                ipam.objects("config").stream()
+                        .map(pool ->
+                                new NetworkSpec.Range(
+                                        pool.text("subnet"),
+                                        pool.text("ip_range"),
+                                        pool.text("gateway"),
+                                        pool.textMap("aux_addresses")))
+                        .toList();
+        networks.put(
+                name,
+                new NetworkSpec(
+                        name,
+                        names.labels(given.textMap("labels")),
+                        Values.text(given, "driver", NetworkSpec.OVERLAY),
+                        given.textMap("driver_opts"),
+                        given.flag("internal"),
+                        given.flag("attachable"),
+                        /* ingress= */ false,
+                        given.flag("enable_ipv6"),
+                        Values.text(ipam, "driver", "default"),
+                        ipam.textMap("options"),
+                        ranges,
+                        /* configFrom= */ ""));
+    }
+}

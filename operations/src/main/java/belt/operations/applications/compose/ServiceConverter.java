@@ -1,0 +1,223 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.model.EndpointMode;
+import belt.model.EndpointSpec;
+import belt.model.FailureAction;
+import belt.model.GenericResource;
+import belt.model.LogDriver;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.Placement;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
+import belt.model.Resources;
+import belt.model.RestartCondition;
+import belt.model.RestartPolicy;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
+import belt.model.TaskSpec;
+import belt.model.UpdateConfig;
+import belt.model.UpdateOrder;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Converts a service of a compose file exactly as `docker stack deploy` does: any difference would replace its tasks whenever the other
+/// tool deploys it.
+///
+/// @param key the service's name in the file
+/// @param service its long form
+record ServiceConverter(Namespace names, String key, JsonObject service) {
+    /// Networks that every node has. They have no name resolution.
+    private static final Set<String> NODE_NETWORKS = Set.of("host", "bridge", "none", "default");
+
+    private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
+
+    ServiceSpec convert() {
+        JsonObject deploy = service.object("deploy");
+        var spec =
+                new ServiceSpec(
+                        names.scoped(key),
+                        labels(deploy),
+                        task(deploy),
+                        mode(deploy),
+                        rolling(deploy, "update_config"),
+                        rolling(deploy, "rollback_config"),
+                        endpoint(deploy));
+        try {
+            spec.checkAutoscale();
+        } catch (IllegalArgumentException e) {
+            throw new BeltException.InvalidInput(
+                    StackProblem.AUTOSCALE,
+                    "service " + key + " cannot be scaled by its load: " + e.getMessage(),
+                    e);
+        }
+        return spec.keepingScaled(0);
+    }
+
+    /// A scheduled job is not waited for.
+    List<Dependency> dependencies() {
+        JsonObject all = service.object(DependsOn.KEY);
+        return all.members().keySet().stream()
+                .filter(other ->
+                        !names.compose()
+                                .content()
+                                .has("services", other, ExtensionKeys.KEY, "schedule"))
+                .map(other ->
+                        new Dependency(
+                                names.scoped(other),
+                                Values.constant(
+                                        all.object(other),
+                                        "condition",
+                                        Dependency.Condition.SERVICE_STARTED),
+                                !all.has(other, "required") || all.flag(other, "required")))
+                .toList();
+    }
+
+    /// The ports that the file does not restrict to one address.
+    List<PortConfig> publicPorts() {
+        return service.objects("ports").stream()
+                .filter(port -> EVERY_ADDRESS.contains(port.text(PortShape.ADDRESS)))
+                .map(ServiceConverter::port)
+                .toList();
+    }
+
+    /// The keys of its networks.
+    Set<String> networkKeys() {
+        Set<String> own = service.object("networks").members().keySet();
+        return own.isEmpty() && !names.stack().isEmpty() ? Set.of("default") : own;
+    }
+
+    private Map<String, String> labels(JsonObject deploy) {
+        Map<String, String> labels = names.labels(deploy.textMap("labels"));
+        labels.putAll(new ExtensionLabels(names, key, service.object(ExtensionKeys.KEY)).convert());
+        labels.putAll(new VolumeConverter(names).labels(service));
+        if (!names.stack().isEmpty()) {
+            labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
+        }
+        return labels;
+    }
+
+    private TaskSpec task(JsonObject deploy) {
+        return new TaskSpec(
+                TaskRuntime.CONTAINER,
+                new ContainerConverter(names, key, service).convert(),
+                resources(deploy.object("resources", "limits")),
+                resources(deploy.object("resources", "reservations")),
+                restart(deploy),
+                placement(deploy.object("placement")),
+                service.has("logging")
+                        ? new LogDriver(
+                                service.text("logging", "driver"),
+                                service.textMap("logging", "options"))
+                        : null,
+                networkKeys().stream()
+                        .map(this::attachment)
+                        .sorted(Comparator.comparing(NetworkAttachmentConfig::target))
+                        .toList(),
+                /* forceUpdate= */ 0);
+    }
+
+    private static ServiceMode mode(JsonObject deploy) {
+        long replicas = Values.number(deploy, "replicas", 1);
+        return switch (deploy.text("mode")) {
+            case "global" -> new ServiceMode.Global();
+            case "global-job" -> new ServiceMode.GlobalJob();
+            case "replicated-job" -> new ServiceMode.ReplicatedJob(replicas, replicas);
+            default -> new ServiceMode.Replicated(replicas);
+        };
+    }
+
+    private static Resources resources(JsonObject given) {
+        return new Resources(
+                new BigDecimal(Values.text(given, "cpus", "0")).movePointRight(9).longValue(),
+                Values.bytes(given, "memory"),
+                given.number("pids"),
+                given.objects("generic_resources").stream()
+                        .map(each -> each.object("discrete_resource_spec"))
+                        .map(each ->
+                                new GenericResource(each.text("kind"), "", each.number("value")))
+                        .toList());
+    }
+
+    private static Placement placement(JsonObject given) {
+        return new Placement(
+                given.texts("constraints"),
+                given.objects("preferences").stream().map(each -> each.text("spread")).toList(),
+                given.number("max_replicas_per_node"),
+                List.of());
+    }
+
+    private NetworkAttachmentConfig attachment(String network) {
+        JsonObject given = service.object("networks", network);
+        String target = names.name("networks", network);
+        var aliases = new ArrayList<>(given.texts("aliases"));
+        if (!NODE_NETWORKS.contains(target)) {
+            aliases.add(key);
+        }
+        return new NetworkAttachmentConfig(target, aliases, given.textMap("driver_opts"));
+    }
+
+    /// `deploy.restart_policy` takes precedence over `restart`.
+    private RestartPolicy restart(JsonObject deploy) {
+        if (deploy.has("restart_policy")) {
+            JsonObject given = deploy.object("restart_policy");
+            return new RestartPolicy(
+                    Values.findConstant(given, "condition", RestartCondition.class),
+                    Values.findDuration(given, "delay"),
+                    given.number("max_attempts"),
+                    Values.findDuration(given, "window"));
+        }
+        if (!service.has("restart")) {
+            return RestartPolicy.DEFAULT;
+        }
+        String[] words = service.text("restart").split(":", 2);
+        return new RestartPolicy(
+                words[0].equals("on-failure") ? RestartCondition.ON_FAILURE : RestartCondition.ANY,
+                null,
+                words.length > 1 ? Long.parseLong(words[1]) : 0,
+                null);
+    }
+
+    private static @Nullable UpdateConfig rolling(JsonObject deploy, String name) {
+        if (!deploy.has(name)) {
+            return null;
+        }
+        JsonObject given = deploy.object(name);
+        return new UpdateConfig(
+                Values.number(given, "parallelism", UpdateConfig.DEFAULT.parallelism()),
+                Values.duration(given, "delay"),
+                Values.findConstant(given, "failure_action", FailureAction.class),
+                Values.findDuration(given, "monitor"),
+                given.find("max_failure_ratio") instanceof Number ratio ? ratio.doubleValue() : 0,
+                Values.findConstant(given, "order", UpdateOrder.class));
+    }
+
+    private EndpointSpec endpoint(JsonObject deploy) {
+        return new EndpointSpec(
+                Values.constant(deploy, "endpoint_mode", EndpointMode.VIP),
+                service.objects("ports").stream()
+                        .map(ServiceConverter::port)
+                        .sorted(Comparator.comparingInt(PortConfig::published))
+                        .toList());
+    }
+
+    private static PortConfig port(JsonObject given) {
+        return new PortConfig(
+                "",
+                Values.constant(given, "protocol", Protocol.TCP),
+                (int) given.number("target"),
+                (int) given.number("published"),
+                Values.constant(given, "mode", PublishMode.INGRESS));
+    }
+}

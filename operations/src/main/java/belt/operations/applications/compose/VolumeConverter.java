@@ -1,0 +1,86 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.core.ClaimLabel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Converts what a project says about the claims of its volumes. A backup implies a claim.
+record VolumeConverter(Namespace names) {
+    /// The keys of a service's named volumes; none for a global service, to which claims do not apply.
+    static Stream<String> mounted(JsonObject service) {
+        return service.text("deploy", "mode").startsWith("global")
+                ? Stream.empty()
+                : service.objects("volumes").stream()
+                        .filter(mount -> mount.text("type").equals("volume"))
+                        .map(mount -> mount.text("source"))
+                        .filter(key -> !key.isEmpty())
+                        .distinct();
+    }
+
+    /// The labels for a service's explicit claims, and for the volumes that allow overlap.
+    ///
+    /// @throws BeltException.InvalidInput if the name of a claimed volume depends on the node or the task
+    Map<String, String> labels(JsonObject service) {
+        List<String> keys = mounted(service).filter(this::isClaimed).toList();
+        for (String key : keys) {
+            if (!ClaimLabel.isClaimable(name(key))) {
+                throw names.invalidVolume(
+                                key, "a claim needs a name that stays, and it is " + name(key))
+                        .withDetail("its templates may be {{.Task.Slot}} and {{.Service.Name}}");
+            }
+        }
+        var labels = new LinkedHashMap<String, String>();
+        labels.put(ClaimLabel.NAME, joined(keys.stream()));
+        labels.put(
+                ClaimLabel.OVERLAP,
+                joined(mounted(service).filter(key -> extension(key).flag("overlap"))));
+        labels.values().removeIf(String::isEmpty);
+        return labels;
+    }
+
+    /// The volumes with `claim: false`.
+    Set<String> optedOut() {
+        return select(key -> extension(key).has("claim") && !isClaimed(key));
+    }
+
+    Set<String> external() {
+        return select(key -> names.compose().content().flag("volumes", key, "external"));
+    }
+
+    /// The names of the selected volumes, as {@link belt.model.ServiceVolumes} spells them.
+    private Set<String> select(Predicate<String> selected) {
+        return names.compose().section("services").entrySet().stream()
+                .flatMap(service ->
+                        mounted(service.getValue())
+                                .filter(selected)
+                                .map(key ->
+                                        ClaimLabel.forService(
+                                                name(key), names.scoped(service.getKey()))))
+                .collect(Collectors.toSet());
+    }
+
+    private String joined(Stream<String> keys) {
+        return keys.map(this::name)
+                .filter(ClaimLabel::isClaimable)
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
+    private JsonObject extension(String key) {
+        return names.compose().content().object("volumes", key, ExtensionKeys.KEY);
+    }
+
+    private boolean isClaimed(String key) {
+        return extension(key).flag("claim") || extension(key).has("backup");
+    }
+
+    private String name(String key) {
+        return names.name("volumes", key);
+    }
+}

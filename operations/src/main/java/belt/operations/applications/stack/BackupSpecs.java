@@ -1,0 +1,56 @@
+package belt.operations.applications.stack;
+
+import belt.core.shell.PackageScripts;
+import belt.core.shell.ShellScript;
+import belt.model.FileReference;
+import belt.model.ServiceSpec;
+import belt.model.backup.BackupSettings;
+import java.util.List;
+import java.util.Optional;
+
+/// The parts of a service's spec that make it a backup job.
+public final class BackupSpecs {
+    private BackupSpecs() {}
+
+    /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
+    public static List<String> commandForOlderNodes(BackupSettings settings) {
+        return List.of(
+                "sh",
+                "-c",
+                PackageScripts.ensureProgram("restic")
+                        .then(ShellScript.load(BackupSpecs.class, "backup-on-older-node.sh"))
+                        .text(),
+                "backup-on-older-node",
+                settings.volume(),
+                settings.repository(),
+                settings.service(),
+                settings.before(),
+                Long.toString(settings.beforeTimeout().toSeconds()));
+    }
+
+    /// The volume that a job backs up; empty for other services.
+    public static Optional<String> findVolume(ServiceSpec spec) {
+        return Optional.ofNullable(spec.labels().get(BackupSettings.LABEL));
+    }
+
+    /// The name of the secret with the repository's password; empty for other services.
+    public static Optional<String> findPassword(ServiceSpec spec) {
+        return findVolume(spec)
+                .flatMap(_ ->
+                        spec.container().secrets().stream()
+                                .filter(secret -> secret.target().equals(BackupSettings.PASSWORD))
+                                .map(FileReference::name)
+                                .findFirst());
+    }
+
+    /// A warning if an update gives a job a password that its repository does not have.
+    static Optional<String> findPasswordWarning(ServiceSpec before, ServiceSpec after) {
+        return findPassword(after)
+                .flatMap(
+                        password -> findPassword(before).filter(former -> !former.equals(password)))
+                .map(former ->
+                        "%s gets a new password; its repository keeps the one of secret %s until you run restic key passwd. Try it: belt volume backup %s"
+                                .formatted(
+                                        before.name(), former, findVolume(before).orElseThrow()));
+    }
+}

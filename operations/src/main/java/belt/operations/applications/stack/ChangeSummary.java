@@ -1,0 +1,83 @@
+package belt.operations.applications.stack;
+
+import belt.client.ServiceSummary;
+import belt.core.ShellWords;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.operations.workspace.state.SecretWords;
+import belt.spec.ServiceField;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Describes the fields in which two specs differ in the words of `belt.yaml`, short enough for one line.
+record ChangeSummary(ServiceSpec before, ServiceSpec after) {
+    /// All fields, starting with those that have a short key in `belt.yaml`.
+    static final List<ServiceField> ORDER =
+            Stream.concat(
+                            Stream.of(
+                                    ServiceField.IMAGE,
+                                    ServiceField.ENTRYPOINT,
+                                    ServiceField.ARGUMENTS,
+                                    ServiceField.MODE,
+                                    ServiceField.MEMORY,
+                                    ServiceField.CPUS,
+                                    ServiceField.LABELS,
+                                    ServiceField.ENV,
+                                    ServiceField.CONSTRAINTS,
+                                    ServiceField.PORTS),
+                            Stream.of(ServiceField.values()))
+                    .distinct()
+                    .toList();
+
+    List<String> words() {
+        return ORDER.stream()
+                .filter(field -> !field.isSame(before, after))
+                .map(this::describe)
+                .toList();
+    }
+
+    private String describe(ServiceField field) {
+        return switch (field) {
+            case LABELS -> EntryField.LABELS.describe(before, after);
+            case ENV -> EntryField.ENV.describe(before, after);
+            case CONSTRAINTS -> EntryField.CONSTRAINTS.describe(before, after);
+            case PORTS -> EntryField.PORTS.describe(before, after);
+            case MODE ->
+                    before.mode() instanceof ServiceMode.Replicated
+                                    && after.mode() instanceof ServiceMode.Replicated
+                            ? "replicas " + before.replicas() + " → " + after.replicas()
+                            : "mode "
+                                    + ServiceSummary.describeMode(before)
+                                    + " → "
+                                    + ServiceSummary.describeMode(after);
+            default -> {
+                String key = PartialOwnership.key(field, after);
+                yield findValue(field, after)
+                        .map(value ->
+                                key + " " + findValue(field, before).orElse("none") + " → " + value)
+                        .orElse((field.isSet(after) ? "" : "without ") + key);
+            }
+        };
+    }
+
+    /// The value of a short key. Other values are long, or may contain secrets.
+    static Optional<String> findValue(ServiceField field, ServiceSpec spec) {
+        Optional<String> value =
+                switch (field) {
+                    case IMAGE -> Optional.of(spec.image());
+                    case ARGUMENTS -> Optional.of(command(spec.container().args()));
+                    case ENTRYPOINT ->
+                            spec.exec() ? Optional.of(command(spec.command())) : Optional.empty();
+                    case MEMORY -> Optional.of(Long.toString(spec.task().limits().memoryBytes()));
+                    case CPUS ->
+                            Optional.of(Double.toString(spec.task().limits().nanoCpus() / 1e9));
+                    default -> Optional.empty();
+                };
+        return value.map(text -> text.isEmpty() ? "none" : text);
+    }
+
+    private static String command(List<String> words) {
+        return ShellWords.join(words.stream().map(SecretWords::redacted).toList());
+    }
+}

@@ -1,0 +1,23 @@
+package belt.operations.applications.stack;
+
+import belt.model.ServiceSpec;
+import belt.spec.ServiceField;
+import java.util.function.Consumer;
+
+/// How much of an existing service a file controls.
+public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
+    Ownership WHOLE = new Whole();
+
+    /// The service as it should be. Neither argument has the marks of `belt up`.
+    ///
+    /// @param kept receives a few words for each setting that somebody else has made and that stays
+    ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);
+
+    /// Everything, as with `docker stack deploy`, except the counter that forces new tasks, and autoscaled replicas.
+    record Whole() implements Ownership {
+        @Override
+        public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
+            return ServiceField.FORCE_UPDATE.copy(live, file.keepingScaled(live.replicas()));
+        }
+    }
+}

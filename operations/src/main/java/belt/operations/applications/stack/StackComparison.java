@@ -1,0 +1,159 @@
+package belt.operations.applications.stack;
+
+import belt.client.NetworkSummary;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.model.FileSpec;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import belt.model.TaskSpec;
+import belt.model.schedule.Schedule;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Compares the objects of a stack with those in the cluster.
+record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+    List<StackStep> steps() {
+        var steps = new ArrayList<>(StackBuilds.steps(wanted));
+        live.of(wanted.name()).services().stream()
+                .filter(service -> !wanted.services().containsKey(service.name()))
+                .map(this::leftover)
+                .forEach(steps::add);
+        wanted.networks().values().forEach(spec -> steps.add(network(spec)));
+        wanted.files().forEach(spec -> steps.add(file(spec)));
+        steps.addAll(services());
+        steps.addAll(FileVersions.removals(wanted, live, steps));
+        if (leftovers == StackPlan.Leftovers.REMOVE_OWN) {
+            LiveStack removable = removable(live, wanted.name(), wanted.services().keySet());
+            removable.files().stream()
+                    .filter(file -> !FileVersions.isOf(wanted, file))
+                    .map(StackStep.RemoveFile::new)
+                    .forEach(steps::add);
+            removable.networks().stream()
+                    .filter(network -> !wanted.networks().containsKey(network.name()))
+                    .forEach(network ->
+                            steps.add(new StackStep.RemoveNetwork(network.id(), network.name())));
+        }
+        return steps;
+    }
+
+    /// The objects that `belt up` created for a stack, except those that other services use.
+    ///
+    /// @param deployed the names of the services that the deployment replaces
+    static LiveStack removable(LiveStack live, String stack, Set<String> deployed) {
+        LiveStack own = live.of(stack).labelled(labels -> labels.containsKey(StackPlan.MARK));
+        var used = new HashSet<String>();
+        for (ServiceSummary service : live.services()) {
+            if (!deployed.contains(service.name()) && own.service(service.name()).isEmpty()) {
+                TaskSpec task = service.typedSpec().task();
+                task.networks().forEach(network -> used.add(network.target()));
+                task.container().files().forEach(file -> used.add(file.id()));
+            }
+        }
+        return own.without(used);
+    }
+
+    private StackStep leftover(ServiceSummary service) {
+        return leftovers.removesService(service.labels())
+                ? new StackStep.RemoveService(service.id(), service.name())
+                : new StackStep.Keep(
+                        "service",
+                        service.name(),
+                        "stays: not in the file"
+                                + (leftovers == StackPlan.Leftovers.KEEP
+                                        ? ", and --prune would remove it"
+                                        : ""));
+    }
+
+    private StackStep network(NetworkSpec spec) {
+        NetworkSpec before =
+                live.network(spec.name())
+                        .filter(NetworkSummary::swarm)
+                        .map(NetworkSummary::spec)
+                        .orElse(null);
+        if (before == null) {
+            return new StackStep.CreateNetwork(spec);
+        }
+        var differences = new ArrayList<String>();
+        if (spec.internal() != before.internal()) {
+            differences.add("internal: " + spec.internal());
+        }
+        if (spec.attachable() != before.attachable()) {
+            differences.add("attachable: " + spec.attachable());
+        }
+        if (spec.ipv6() && !before.ipv6()) {
+            differences.add("enable_ipv6: true");
+        }
+        return differences.isEmpty()
+                ? new StackStep.Keep("network", spec.name(), "")
+                : new StackStep.UnlikeNetwork(spec.name(), differences);
+    }
+
+    /// {@link FileVersions} has compared the content.
+    private StackStep file(FileSpec spec) {
+        SharedFile before = live.file(spec.kind(), spec.name()).orElse(null);
+        if (before == null) {
+            return new StackStep.CreateFile(spec);
+        }
+        Map<String, String> labels =
+                Reconciler.withMarksOf(before.labels(), Reconciler.withoutMarks(spec.labels()));
+        return labels.equals(before.labels())
+                ? new StackStep.Keep(spec.kind().toString(), spec.name(), "")
+                : new StackStep.RelabelFile(before, labels);
+    }
+
+    /// A port or a route moves in two steps: the service that releases it is updated before the one that gets it.
+    private List<StackStep> services() {
+        var steps = new LinkedHashMap<String, StackStep>();
+        var first = new ArrayList<String>();
+        var all = new ArrayList<StackStep>();
+        for (ServiceSpec spec : wanted.services().values()) {
+            String name = spec.name();
+            ServiceSummary before = live.service(name).orElse(null);
+            if (before != null && becomesJob(before, spec)) {
+                all.add(new StackStep.RemoveService(before.id(), name));
+                before = null;
+            }
+            if (before == null) {
+                steps.put(name, new StackStep.CreateService(spec));
+                continue;
+            }
+            steps.put(name, update(before, spec));
+            List<String> had = StackRoutes.places(before.typedSpec());
+            List<String> has = StackRoutes.places(spec);
+            if (!has.containsAll(had)) {
+                first.add(had.containsAll(has) ? 0 : first.size(), name);
+            } else if (!StackChecks.ports(spec)
+                    .containsAll(StackChecks.ports(before.typedSpec()))) {
+                first.add(name);
+            }
+        }
+        all.addAll(DeployOrder.of(wanted, steps, first));
+        return all;
+    }
+
+    private StackStep update(ServiceSummary before, ServiceSpec spec) {
+        StackChecks.requireSameMode(
+                wanted.source().place(ObjectName.service(spec.name())), before.typedSpec(), spec);
+        Map<String, String> networks = live.networkNames();
+        List<String> differences =
+                Reconciler.reconcile(
+                                before.typedSpec().withNetworkNames(networks),
+                                spec.withNetworkNames(networks),
+                                Ownership.WHOLE)
+                        .lines();
+        return differences.isEmpty()
+                ? new StackStep.Keep("service", spec.name(), "")
+                : new StackStep.UpdateService(before.id(), spec, differences);
+    }
+
+    /// A service cannot change its mode, and these become jobs although the file specifies no mode.
+    private boolean becomesJob(ServiceSummary before, ServiceSpec spec) {
+        return !before.isJob()
+                && (spec.labels().containsKey(Schedule.CRON) || wanted.isAwaitedJob(before.name()));
+    }
+}

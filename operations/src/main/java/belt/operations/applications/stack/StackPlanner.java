@@ -1,0 +1,96 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.service.JobStart;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Plans the deployment of a stack: its claims, the versions of its secrets and configs, its images, and the differences from the cluster.
+/// Changes nothing.
+public final class StackPlanner {
+    /// @param joining machines that will be nodes by the time the plan runs
+    /// @param ignored services whose ports and routes do not conflict with the stack's, because the caller removes or checks them
+    public record Options(
+            StackPlan.Leftovers leftovers,
+            Images.Resolve resolve,
+            List<PlannedNode> joining,
+            Predicate<ServiceSummary> ignored) {
+        public Options(StackPlan.Leftovers leftovers, Images.Resolve resolve) {
+            this(leftovers, resolve, List.of(), _ -> false);
+        }
+    }
+
+    private final Reporter out;
+    private final Images images;
+
+    public StackPlanner(Reporter out, Images images) {
+        this.out = out;
+        this.images = images;
+    }
+
+    /// @throws BeltException if the cluster would refuse a step
+    public StackPlan plan(ClusterClient manager, StackSpec stack, LiveStack all, Options options)
+            throws InterruptedException {
+        LiveStack live = all.withoutServices(options.ignored());
+        // before registries are queried, which can take long
+        StackChecks.check(stack, live, options.leftovers());
+        ClaimPlan claims =
+                claims(
+                        stack,
+                        VolumeState.read(manager, all.services(), stack.services().values())
+                                .withJoining(options.joining()),
+                        options.leftovers());
+        StackSpec versioned =
+                FileVersions.resolve(claims.applyTo(stack), live, manager.files()::hasContent);
+        StackSpec pinned =
+                StackBuilds.resolve(
+                        manager, images.resolve(manager, versioned, live, options.resolve()), live);
+        return withReruns(
+                manager, live, claims.addTo(StackPlan.compare(pinned, live, options.leftovers())));
+    }
+
+    /// The plan of `belt up` for a cluster that does not exist yet.
+    public StackPlan planNew(StackSpec stack, List<PlannedNode> nodes) {
+        StackPlan.Leftovers leftovers = StackPlan.Leftovers.REMOVE_OWN;
+        StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
+        ClaimPlan claims = claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers);
+        var steps =
+                new ArrayList<>(
+                        claims.addTo(
+                                        StackPlan.compare(
+                                                claims.applyTo(stack),
+                                                LiveStack.NOTHING,
+                                                leftovers))
+                                .steps());
+        steps.addFirst(new StackStep.ResolveReferences(stack));
+        return new StackPlan(stack.name(), steps);
+    }
+
+    private ClaimPlan claims(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
+        ClaimPlan claims = ClaimPlan.of(stack, state, leftovers);
+        claims.notices().forEach(out::warnOnce);
+        return claims;
+    }
+
+    /// An unchanged job that has failed runs again before the services that wait for it: the cause may have been fixed elsewhere.
+    private static StackPlan withReruns(ClusterClient manager, LiveStack live, StackPlan plan) {
+        var steps = new ArrayList<StackStep>();
+        var seen = new HashSet<String>();
+        for (StackStep step : plan.steps()) {
+            if (step instanceof StackStep.Await wait
+                    && !wait.changed()
+                    && seen.add(wait.dependency().service())) {
+                live.service(wait.dependency().service())
+                        .filter(job -> JobStart.hasFailed(manager, job))
+                        .ifPresent(job -> steps.add(new StackStep.RerunJob(job)));
+            }
+            steps.add(step);
+        }
+        return new StackPlan(plan.stack(), steps);
+    }
+}

@@ -1,0 +1,40 @@
+package belt.operations.applications.stack;
+
+import belt.model.PortConfig;
+import belt.operations.applications.service.Dependency;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What a stack's files say in addition to the specs of its objects. None of it is stored in the cluster.
+///
+/// @param places how messages refer to an object: `compose.yaml:3:5: service web`
+/// @param dependencies by service name
+/// @param builds by service name
+/// @param publicPorts by service name: the ports that are not restricted to one address
+/// @param external the objects that the stack uses but does not create
+/// @param unclaimed the volumes that opt out of default claims
+/// @param notices warnings for the operator
+public record StackSource(
+        Map<ObjectName, String> places,
+        Map<String, List<Dependency>> dependencies,
+        Map<String, ServiceBuild> builds,
+        Map<String, List<PortConfig>> publicPorts,
+        Set<ObjectName> external,
+        Set<String> unclaimed,
+        List<String> notices) {
+    static final StackSource NONE =
+            new StackSource(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), List.of());
+
+    String place(ObjectName object) {
+        return places.getOrDefault(object, object.toString());
+    }
+
+    Set<String> externalVolumes() {
+        return external.stream()
+                .filter(each -> each.kind() == ObjectName.Kind.VOLUME)
+                .map(ObjectName::name)
+                .collect(Collectors.toSet());
+    }
+}
