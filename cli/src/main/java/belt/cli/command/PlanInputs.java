@@ -46,7 +46,6 @@ public final class PlanInputs {
     private final Map<Path, String> fileDigests = new HashMap<>();
     private final Set<Path> sources = new LinkedHashSet<>();
     private final Path planFile;
-    private boolean hasSpecs;
 
     /// @param planFile is no input, even if a word of the command names it
     public PlanInputs(Path planFile) {
@@ -58,12 +57,11 @@ public final class PlanInputs {
     /// @param value of JSON: texts, numbers, lists, maps, objects
     public static void add(Object value) {
         if (CURRENT.isBound()) {
-            PlanInputs inputs = CURRENT.get();
-            inputs.digests.add(inputs.digest(value));
+            CURRENT.get().digests.add(digest(value));
         }
     }
 
-    private String digest(Object value) {
+    private static String digest(Object value) {
         return Sha256.ofText(Json.compact(sorted(value)));
     }
 
@@ -121,14 +119,9 @@ public final class PlanInputs {
 
     /// Whether these values are among the inputs, and no file has changed since it was added.
     public boolean stillHold(List<Object> values) {
-        return values.stream().map(this::digest).allMatch(digests::contains)
+        return values.stream().map(PlanInputs::digest).allMatch(digests::contains)
                 && fileDigests.entrySet().stream()
                         .allMatch(each -> digestOfFile(each.getKey()).equals(each.getValue()));
-    }
-
-    /// Whether the digest covers specs, whose encoding differs between releases.
-    public boolean hasSpecs() {
-        return hasSpecs;
     }
 
     /// An input file that is newer than the saved plan.
@@ -168,12 +161,11 @@ public final class PlanInputs {
                 RequestProblem.BAD_VALUE, "cannot read " + path + ": " + FileFailure.reason(e), e);
     }
 
-    private @Nullable Object sorted(@Nullable Object value) {
+    private static @Nullable Object sorted(@Nullable Object value) {
         return switch (value) {
             case JsonObject object -> sorted(object.members());
-            case List<?> list -> list.stream().<@Nullable Object>map(this::sorted).toList();
+            case List<?> list -> list.stream().<@Nullable Object>map(PlanInputs::sorted).toList();
             case Map<?, ?> map -> {
-                hasSpecs |= map.containsKey("Name") || map.containsKey("ContainerSpec");
                 var members = new TreeMap<String, @Nullable Object>();
                 map.forEach((name, each) -> members.put(String.valueOf(name), sorted(each)));
                 yield members;

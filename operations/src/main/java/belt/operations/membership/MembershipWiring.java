@@ -38,6 +38,13 @@ import belt.operations.membership.rolling.RollingOperation;
 import belt.operations.membership.rolling.StageProgress;
 import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.membership.upgrade.ManagerUpgrade;
+import belt.operations.membership.upgrade.MemberSteps;
+import belt.operations.membership.upgrade.NodeUpgrade;
+import belt.operations.membership.upgrade.NodeUpgradePlan;
+import belt.operations.membership.upgrade.PendingUpdates;
+import belt.operations.membership.upgrade.UpgradePlanner;
+import belt.operations.membership.upgrade.UpgradeRun;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Invocation;
@@ -230,6 +237,61 @@ public final class MembershipWiring {
 
     public ResizeRun resizeRun(Progress progress) {
         return new ResizeRun(context.cluster(), machineSteps(progress), rollingOperation(progress));
+    }
+
+    public UpgradePlanner upgradePlanner(
+            List<NodeSummary> nodes, NodeUpgradePlan.Scope scope, int batch) {
+        var pending =
+                new PendingUpdates(
+                        machines.provisioning(Progress.NONE),
+                        access.ssh(),
+                        context.limits().parallel());
+        return new UpgradePlanner(
+                context.cluster(),
+                workspace.providers(),
+                silentApis(),
+                pending,
+                nodes,
+                scope,
+                batch);
+    }
+
+    /// @param again the command that continues it after an interruption
+    public UpgradeRun upgradeRun(Progress progress, String again) {
+        ClusterState cluster = context.cluster();
+        var stage = new StageProgress(progress);
+        var members =
+                new MemberSteps(
+                        cluster,
+                        access.apis(),
+                        nodeChanges(),
+                        evacuation(),
+                        context.out(),
+                        context.interrupts(),
+                        context.limits().timeout(),
+                        progress);
+        return new UpgradeRun(
+                cluster,
+                access.apis(),
+                new ManagerUpgrade(
+                        cluster,
+                        rollingOperation(progress),
+                        members,
+                        machineSteps(stage),
+                        machines.power(stage),
+                        resizeRun(stage),
+                        machines.provisioning(Progress.NONE),
+                        progress,
+                        again),
+                new NodeUpgrade(
+                        cluster,
+                        rollingOperation(progress),
+                        members,
+                        machineSteps(stage),
+                        evacuation(),
+                        access.ssh(),
+                        context.limits().parallel(),
+                        progress));
     }
 
     public OpenCreates openCreates() {

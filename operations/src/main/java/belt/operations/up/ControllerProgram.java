@@ -5,10 +5,7 @@ import belt.core.Sha256;
 import belt.core.shell.ShellScript;
 import belt.core.tar.TarOutput;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.membership.MembershipWiring;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.Machine;
 import belt.provision.BundleCache;
@@ -38,14 +35,16 @@ final class ControllerProgram {
     private static final String ARCHIVE = FOLDER + ".tar";
     private static final int DIGITS = 16;
 
-    private final ClusterContext context;
+    private final Path home;
+    private final ClusterSsh clusterSsh;
     private final List<NodeBundle> bundles;
     private final String sha256;
 
     /// Reads all its files.
-    ControllerProgram(ClusterContext context) {
-        this.context = context;
-        this.bundles = new MembershipWiring(context).joinUserData(Progress.NONE).bundles();
+    ControllerProgram(Path home, ClusterSsh clusterSsh, List<NodeBundle> bundles) {
+        this.home = home;
+        this.clusterSsh = clusterSsh;
+        this.bundles = bundles;
         this.sha256 = write(OutputStream.nullOutputStream());
     }
 
@@ -60,7 +59,7 @@ final class ControllerProgram {
 
     /// @return the archive's digest
     private String write(OutputStream out) {
-        Path home = context.environment().home();
+
         Path built = home.resolve("cli/target/dist");
         Path dist = Files.isDirectory(built) ? built : home;
         MessageDigest digest = Sha256.algorithm();
@@ -107,7 +106,7 @@ final class ControllerProgram {
             Path archive = Files.createTempFile("belt-autoscale-", ".tar");
             try {
                 write(new BufferedOutputStream(Files.newOutputStream(archive)));
-                SshClient ssh = new AccessWiring(context).ssh().client(managers);
+                SshClient ssh = clusterSsh.client(managers);
                 for (Machine manager : managers) {
                     progress.note("copying the controller to " + manager.name());
                     try (SshSession session = ssh.connect(ClusterSsh.target(manager))) {

@@ -14,12 +14,13 @@ import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.credential.CredentialFinder;
 import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Credentials;
 import belt.provider.Machine;
 import belt.provider.ProviderOption;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The controller of groups as a service: one process on a manager, with the providers' credentials as a secret.
@@ -40,13 +42,23 @@ final class ControllerService {
                     .with("own_node_variable", GroupLabels.OWN_NODE)
                     .text();
 
-    private final ClusterContext context;
+    private final ClusterState cluster;
+    private final ClusterProviders providers;
+    private final Environment environment;
     private final ControllerProgram program;
     private final Secret accounts;
 
     /// @throws BeltException.MissingCredentials if a group's provider has none that can be passed on
-    ControllerService(ClusterContext context, GroupRules rules) throws InterruptedException {
-        this.context = context;
+    ControllerService(
+            ClusterState cluster,
+            ClusterProviders providers,
+            Environment environment,
+            Supplier<ControllerProgram> program,
+            GroupRules rules)
+            throws InterruptedException {
+        this.cluster = cluster;
+        this.providers = providers;
+        this.environment = environment;
         var variables = new TreeMap<String, String>();
         for (Group group : rules.groups()) {
             variables.putAll(variables(group));
@@ -56,16 +68,16 @@ final class ControllerService {
                         variables.entrySet().stream()
                                 .map(each -> each.getKey() + "=" + each.getValue().strip() + "\n")
                                 .collect(Collectors.joining("", "BELT_YES=false\n", "")));
-        this.program = new ControllerProgram(context);
+        this.program = program.get();
     }
 
     /// What a provider reads from its environment here, with the secrets of its account.
     private Map<String, String> variables(Group group) throws InterruptedException {
-        ProviderType type = Providers.require(group.machines().provider(), context.environment());
-        var options = new HashMap<>(context.providers().options(type.name()));
+        ProviderType type = providers.type(group.machines().provider());
+        var options = new HashMap<>(providers.options(type.name()));
         options.putAll(group.machines().options());
         Credentials found =
-                new CredentialFinder(context.environment())
+                new CredentialFinder(environment)
                         .find(
                                 type,
                                 Optional.ofNullable(options.get(ClusterProviders.ACCOUNT))
@@ -85,7 +97,7 @@ final class ControllerService {
             for (String name : option.environment()) {
                 (option.secret()
                                 ? found.find(option.key()).map(Secret::reveal)
-                                : context.environment().variable(name))
+                                : environment.variable(name))
                         .ifPresent(value -> variables.put(name, value));
             }
         }
@@ -122,7 +134,7 @@ final class ControllerService {
 
     void install(List<Machine> managers, Apis apis, NodeChanges nodes, Progress progress)
             throws InterruptedException {
-        context.cluster().markShared();
+        cluster.markShared();
         program.install(managers, progress);
         for (Machine machine : managers) {
             nodes.changeLabels(

@@ -3,8 +3,9 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
@@ -21,24 +22,24 @@ public final class CpuCheck {
     /// Local machines share this host's processors, and their engines count all of them.
     private static final String LOCAL = "local";
 
-    private final ClusterContext clusterContext;
+    private final ClusterProviders providers;
+    private final Reporter out;
     private final Map<ClusterFile.Machines, Integer> sizes = new HashMap<>();
 
-    private CpuCheck(ClusterContext clusterContext) {
-        this.clusterContext = clusterContext;
+    CpuCheck(ClusterProviders providers, Reporter out) {
+        this.providers = providers;
+        this.out = out;
     }
 
     /// Asks providers only where a task wants more than one processor, which every machine has.
     ///
     /// @throws BeltException.InvalidInput naming the service and its place in the file
-    public static void check(
-            ClusterFile file, CurrentState currentState, ClusterContext clusterContext)
-            throws InterruptedException {
-        var cpuCheck = new CpuCheck(clusterContext);
+    void check(ClusterFile file, CurrentState currentState) throws InterruptedException {
+
         for (ClusterFile.Service service : file.services()) {
             ServiceSpec wanted = service.wanted();
             if (!wanted.exec() && wanted.task().limits().nanoCpus() > NANOS) {
-                OptionalInt most = cpuCheck.most(file, currentState);
+                OptionalInt most = most(file, currentState);
                 if (most.isPresent()
                         && wanted.task().limits().nanoCpus() > most.getAsInt() * NANOS) {
                     throw new BeltException.InvalidInput(
@@ -101,14 +102,11 @@ public final class CpuCheck {
             return known;
         }
         int cpus = 0;
-        try (MachineProvider provider =
-                clusterContext.providers().open(group.provider(), group.options())) {
+        try (MachineProvider provider = providers.open(group.provider(), group.options())) {
             MachineSize size = provider.size(group.size());
             cpus = size.memoryBytes() == 0 ? 0 : size.cpus(); // unknown for own servers
         } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
-            clusterContext
-                    .out()
-                    .detail(String.valueOf(e.getMessage())); // creating them will report it
+            out.detail(String.valueOf(e.getMessage())); // creating them will report it
         }
         sizes.put(group, cpus);
         return cpus;

@@ -2,14 +2,15 @@ package belt.operations.up;
 
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
+import belt.operations.machines.firewall.SiteRules;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Protocol;
@@ -20,47 +21,46 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What `up` does to the firewalls: it opens the ports that the file and its compose files publish, closes those that
 /// they no longer publish, and repairs the rules between sites.
 ///
 /// @param file the cluster's file
 /// @param compose its compose files
-/// @param clusterContext the cluster
-public record FileRules(ClusterFile file, ComposePart compose, ClusterContext clusterContext) {
+public record FileRules(
+        ClusterFile file,
+        ComposePart compose,
+        ClusterState cluster,
+        Apis apis,
+        KeptRules kept,
+        SiteRules siteRules,
+        PlannedSites plannedSites,
+        Reporter out) {
     private static final int SSH = 22;
 
     /// A plan with the steps for the firewalls. Rules between sites come first, since the managers may need them to
     /// agree; ports come last, when every provider has its firewall.
-    List<UpStep> around(List<UpStep> steps, CurrentState currentState, Apis apis)
-            throws InterruptedException {
+    List<UpStep> around(List<UpStep> steps, CurrentState currentState) throws InterruptedException {
         Set<String> managers =
                 currentState.nodes().entrySet().stream()
                         .filter(node -> node.getValue().manager())
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
         var all = new ArrayList<UpStep>();
-        new MachinesWiring(clusterContext)
-                .siteRules()
+        siteRules
                 .plan(currentState.nodes().keySet(), managers)
                 .forEach(change -> all.add(new UpStep.SetSiteRules(change, managers)));
         all.addAll(steps);
         all.addAll(newSites(steps));
         if (!UpPlanner.isOutOfSight(file, currentState)) {
-            all.addAll(ports(currentState.services().isEmpty() ? Map.of() : live(apis)));
+            all.addAll(ports(currentState.services().isEmpty() ? Map.of() : live()));
         }
         return all;
     }
 
-    /// The same for a cluster that does not exist yet.
-    List<UpStep> aroundNew(List<UpStep> steps) throws InterruptedException {
-        return Stream.of(steps, newSites(steps), ports(Map.of())).flatMap(List::stream).toList();
-    }
-
     /// Announces the rules between sites, which are known only once the managers have their addresses.
     private List<UpStep> newSites(List<UpStep> steps) throws InterruptedException {
-        var kept = new MachinesWiring(clusterContext).keptRules();
+
         List<String> without =
                 providers().stream()
                         .filter(this::hasMachines)
@@ -69,10 +69,10 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         if (without.isEmpty() || steps.stream().noneMatch(UpStep.Join.class::isInstance)) {
             return List.of();
         }
-        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        ClusterSites sites = ClusterSites.of(cluster);
         var names = new TreeSet<>(sites.names());
         if (without.stream().allMatch(sites::heeds)) {
-            PlannedSites.of(steps, clusterContext).forEach(site -> names.add(site.name()));
+            plannedSites.of(steps).forEach(site -> names.add(site.name()));
         }
         return names.size() > 1
                 ? without.stream().<UpStep>map(UpStep.OpenToSites::new).toList()
@@ -81,43 +81,40 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     private boolean hasMachines(String provider) {
         return file.machines().stream().anyMatch(group -> group.provider().equals(provider))
-                || clusterContext.cluster().inventory().machines().stream()
+                || cluster.inventory().machines().stream()
                         .anyMatch(each -> each.provider().equals(provider));
     }
 
     void apply(RuleChange change) throws InterruptedException {
-        new MachinesWiring(clusterContext).keptRules().apply(change);
+        kept.apply(change);
     }
 
     void applyToSites(RuleChange change, Set<String> managers) throws InterruptedException {
         apply(change);
-        new MachinesWiring(clusterContext).siteRules().remember(managers);
+        siteRules.remember(managers);
     }
 
     void followSites() throws InterruptedException {
-        new MachinesWiring(clusterContext).siteRules().follow();
+        siteRules.follow();
     }
 
     /// Opens the ports that the cluster has chosen, once the services exist.
     void openChosenPorts(String provider) throws InterruptedException {
-        openChosenPorts(provider, live(new AccessWiring(clusterContext).apis()));
+        openChosenPorts(provider, live());
     }
 
     void openChosenPorts(String provider, Map<String, List<PublishedPort>> live)
             throws InterruptedException {
-        RuleChange change =
-                new MachinesWiring(clusterContext)
-                        .keptRules()
-                        .set(provider, Purpose.PUBLISHED, wanted(provider, live));
+        RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted(provider, live));
         if (!change.isEmpty()) {
-            clusterContext.out().say(change.planned().line());
+            out.say(change.planned().line());
         }
     }
 
     /// Updates the folder's record where a firewall already has the right rules, so that new regions get them too. Changes no firewall.
     void recordExisting() throws InterruptedException {
-        var kept = new MachinesWiring(clusterContext).keptRules();
-        Map<String, List<PublishedPort>> live = live(new AccessWiring(clusterContext).apis());
+
+        Map<String, List<PublishedPort>> live = live();
         for (String provider : providers()) {
             List<FirewallRule> wanted = wanted(provider, live);
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)
@@ -132,10 +129,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         var steps = new ArrayList<UpStep>();
         List<String> unchosen = unchosen(live);
         for (String provider : providers()) {
-            RuleChange change =
-                    new MachinesWiring(clusterContext)
-                            .keptRules()
-                            .plan(provider, Purpose.PUBLISHED, wanted(provider, live));
+            RuleChange change = kept.plan(provider, Purpose.PUBLISHED, wanted(provider, live));
             if (!change.isEmpty()) {
                 steps.add(new UpStep.SetPorts(change));
             }
@@ -157,7 +151,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                 .toList();
     }
 
-    private Map<String, List<PublishedPort>> live(Apis apis) throws InterruptedException {
+    private Map<String, List<PublishedPort>> live() throws InterruptedException {
         return providers().isEmpty() || unchosen(Map.of()).isEmpty()
                 ? Map.of()
                 : apis.manager().client().services().list().stream()
@@ -166,7 +160,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// Also those whose machines the file does not name: the mesh answers on every node.
     private Set<String> providers() {
-        var kept = new MachinesWiring(clusterContext).keptRules();
+
         var providers = new TreeSet<>(kept.providers());
         file.machines().stream()
                 .map(ClusterFile.Machines::provider)
@@ -204,16 +198,14 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
     private boolean mayOpen(String provider, String service, PortRange port) {
         boolean reserved = port.covers(Protocol.TCP, SSH) || ClusterRules.isBelts(port);
         if (reserved) {
-            clusterContext
-                    .out()
-                    .warnOnce(
-                            "port "
-                                    + port
-                                    + " of "
-                                    + service
-                                    + " stays closed at "
-                                    + provider
-                                    + ": the nodes use it themselves");
+            out.warnOnce(
+                    "port "
+                            + port
+                            + " of "
+                            + service
+                            + " stays closed at "
+                            + provider
+                            + ": the nodes use it themselves");
         }
         return !reserved;
     }

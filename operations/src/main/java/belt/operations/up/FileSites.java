@@ -3,10 +3,8 @@ package belt.operations.up;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
-import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.SiteSurvey;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
@@ -18,31 +16,26 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Checks that the groups of a file can be one cluster, before any of their machines is made.
-public final class FileSites {
+public record FileSites(ClusterProviders providers, Supplier<SiteSurvey> surveys) {
     /// The options that say whose machines a provider lists.
     private static final List<String> ACCOUNT =
             List.of(ClusterProviders.ACCOUNT, "profile", "endpoint", "api-url");
-
-    private FileSites() {}
 
     /// Providers are asked only if machines are to join, and the groups may be in several sites.
     ///
     /// @param members the cluster's nodes; none if there is no cluster yet
     /// @throws BeltException.InvalidInput if they cannot
-    public static void check(
-            ClusterFile file,
-            CurrentState currentState,
-            List<NodeSummary> members,
-            ClusterContext clusterContext)
+    public void check(ClusterFile file, CurrentState currentState, List<NodeSummary> members)
             throws InterruptedException {
         requireOneAccount(file, currentState);
         if (currentState.nodes().keySet().containsAll(file.names())
                 || isOneSite(file, currentState)) {
             return;
         }
-        SiteSurvey survey = new MembershipWiring(clusterContext).siteSurvey().withMembers(members);
+        SiteSurvey survey = surveys.get().withMembers(members);
         for (ClusterFile.Machines group : file.machines()) {
             var made = new ArrayList<Machine>();
             for (String name : group.names()) {
@@ -57,8 +50,7 @@ public final class FileSites {
                             .toList(),
                     group.manager());
             if (made.size() < group.names().size()) {
-                try (MachineProvider provider =
-                        clusterContext.providers().open(group.provider(), group.options())) {
+                try (MachineProvider provider = providers.open(group.provider(), group.options())) {
                     survey.addPlanned(
                             provider,
                             CreateRequest.of(

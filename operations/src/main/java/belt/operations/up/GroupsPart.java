@@ -1,15 +1,13 @@
 package belt.operations.up;
 
-import belt.client.ClusterClient;
 import belt.model.group.GroupLabels;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.applications.group.StoredGroups;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,37 +15,38 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The part of `belt up` for groups that heal and scale.
-public final class GroupsPart {
-    private GroupsPart() {}
+public record GroupsPart(MachineListing listing, Apis apis, Controllers controllers) {
+
+    /// Looks up the credentials that a controller needs.
+    @FunctionalInterface
+    interface Controllers {
+        ControllerService of(GroupRules rules) throws InterruptedException;
+    }
 
     /// The file with the machines that its groups have now, or must have.
     ///
     /// @param save whether the inventory may be brought up to date: only with the lock
-    public static ClusterFile sized(ClusterFile file, ClusterContext context, boolean save) {
+    public ClusterFile sized(ClusterFile file, boolean save) {
         return file.rules().groups().isEmpty()
                 ? file
                 : file.sized(
-                        new WorkspaceWiring(context)
-                                .listing().refreshed(save).stream()
-                                        .map(Machine::name)
-                                        .collect(Collectors.toSet()));
+                        listing.refreshed(save).stream()
+                                .map(Machine::name)
+                                .collect(Collectors.toSet()));
     }
 
-    static List<UpStep> steps(ClusterFile file, CurrentState now, ClusterContext context)
-            throws InterruptedException {
+    List<UpStep> steps(ClusterFile file, CurrentState now) throws InterruptedException {
         GroupRules rules = file.rules();
         Optional<StoredGroups> cluster =
                 now.nodes().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(
-                                StoredGroups.of(
-                                        new AccessWiring(context).apis().manager().client()));
+                        : Optional.of(StoredGroups.of(apis.manager().client()));
         var steps = new ArrayList<>(stored(rules, cluster));
         if (rules.service()) {
-            var service = new ControllerService(context, rules);
+            var service = controllers.of(rules);
             List<String> lacking = service.lacking(file, now);
             if (!lacking.isEmpty() || !service.isCurrent(now)) {
-                steps.add(new UpStep.RunController(rules, lacking));
+                steps.add(new UpStep.RunController(service, lacking));
             }
         } else if (now.services().containsKey(GroupLabels.SERVICE)) {
             steps.addFirst(new UpStep.EndController());
@@ -66,9 +65,5 @@ public final class GroupsPart {
         return same && status.equals(status.forgiven())
                 ? List.of()
                 : List.of(new UpStep.SetGroups(rules, same));
-    }
-
-    static void store(GroupRules rules, ClusterClient manager) {
-        StoredGroups.of(manager).apply(rules.toPolicy());
     }
 }

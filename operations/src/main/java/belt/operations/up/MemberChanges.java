@@ -2,11 +2,11 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.join.ClusterInit;
+import belt.operations.membership.join.Joiner;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.state.ClusterState;
@@ -16,16 +16,17 @@ import java.util.Map;
 
 /// Changes a cluster's members, their roles and their labels.
 public record MemberChanges(
-        ClusterContext clusterContext,
         ClusterState cluster,
         Apis apis,
+        ClusterInit clusterInit,
+        Joiner joiner,
         NodeChanges nodes,
         Evacuation evacuation,
         Progress progress) {
     /// Creates a cluster on a machine; harmless if it leads one already.
     void init(String name, PoolRequest pool) throws InterruptedException {
         Machine first = cluster.inventory().require(name);
-        new MembershipWiring(clusterContext).clusterInit().init(first, pool, _ -> PoolCheck.REMEDY);
+        clusterInit.init(first, pool, _ -> PoolCheck.REMEDY);
         markRole(name, true);
         cluster.activate(name);
         progress.note("cluster " + cluster.name() + " begins on " + name);
@@ -36,10 +37,7 @@ public record MemberChanges(
         machines.forEach(machine -> progress.state(machine.name(), "joining"));
         Machine manager = apis.manager().machine();
         OutcomeSummary.require(
-                new MembershipWiring(clusterContext)
-                        .joiner()
-                        .join(manager, machines, asManagers, progress),
-                "did not join");
+                joiner.join(manager, machines, asManagers, progress), "did not join");
         if (asManagers) {
             for (Machine machine : machines) {
                 markRole(machine.name(), true);

@@ -4,12 +4,11 @@ import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.ShellWords;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.OperateProblem;
-import belt.operations.workspace.cluster.Providers;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
-import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.Access;
 import belt.provider.Capability;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
@@ -17,58 +16,47 @@ import belt.provider.MachineProvider;
 import belt.provider.Selection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Keeps `up` from making a cluster a second time, in a folder that does not know the first one.
-public final class NamesakeCheck {
+public record NamesakeCheck(ClusterProviders providers, Access access, Reporter out) {
     private static final int SSH_PORT = 22;
-
-    private NamesakeCheck() {}
 
     /// Asks those providers of the file that keep tags. A plan does without one that cannot be asked.
     ///
     /// @throws BeltException.Conflict if one has machines of a cluster of the file's name
-    public static void check(Invocation invocation, ClusterFile file) throws InterruptedException {
+    public void check(ClusterFile file) throws InterruptedException {
         var asked = new HashSet<List<Object>>();
         for (ClusterFile.Machines group : file.machines()) {
-            if (!Providers.require(group.provider(), invocation.environment()).can(Capability.TAGS)
+            if (!providers.type(group.provider()).can(Capability.TAGS)
                     || !asked.add(List.of(group.provider(), group.options()))) {
                 continue;
             }
-            List<Machine> found = list(invocation, file.name(), group);
+            List<Machine> found = list(file.name(), group);
             if (!found.isEmpty()) {
                 throw refusal(file, group.provider(), found);
             }
         }
     }
 
-    private static List<Machine> list(
-            Invocation invocation, String name, ClusterFile.Machines group)
+    private List<Machine> list(String name, ClusterFile.Machines group)
             throws InterruptedException {
-        var context =
-                new ClusterContext(
-                        invocation,
-                        invocation.workspace().planned(name),
-                        new ClusterConfig(group.provider(), Map.of()));
-        try (MachineProvider provider =
-                context.providers().open(group.provider(), group.options())) {
+
+        try (MachineProvider provider = providers.open(group.provider(), group.options())) {
             return provider.list(Selection.cluster()).stream()
                     .filter(machine -> machine.cluster().equals(name))
                     .toList();
         } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
-            if (!invocation.planning()) {
+            if (access.writes()) {
                 throw e;
             }
-            invocation
-                    .out()
-                    .warn(
-                            group.provider()
-                                    + " could not be asked whether it has a cluster "
-                                    + name
-                                    + " already: "
-                                    + e.getMessage());
+            out.warn(
+                    group.provider()
+                            + " could not be asked whether it has a cluster "
+                            + name
+                            + " already: "
+                            + e.getMessage());
             return List.of();
         }
     }

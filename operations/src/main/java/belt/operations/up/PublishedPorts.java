@@ -2,11 +2,10 @@ package belt.operations.up;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.PortTunnel;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.TranslatedServers;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,11 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tests where a file's services answer.
-public final class PublishedPorts {
+public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_NODES = 32;
-
-    private PublishedPorts() {}
 
     /// Where one port answers.
     ///
@@ -49,15 +46,12 @@ public final class PublishedPorts {
     ///
     /// @param published TCP ports by their service
     /// @param machines the nodes, the one first whose address is to be shown
-    public static List<Answers> ask(
-            ClusterContext clusterContext,
-            Map<String, List<Integer>> published,
-            List<Machine> machines)
+    public List<Answers> ask(Map<String, List<Integer>> published, List<Machine> machines)
             throws InterruptedException {
         var answers = new ArrayList<Answers>();
         for (Map.Entry<String, List<Integer>> service : published.entrySet()) {
             for (int port : service.getValue()) {
-                answers.add(ask(clusterContext, service.getKey(), port, machines));
+                answers.add(ask(service.getKey(), port, machines));
             }
         }
         return answers;
@@ -66,15 +60,13 @@ public final class PublishedPorts {
     /// @param inside whether the node was asked through SSH
     private record Result(PortProbe.Answer answer, boolean inside) {}
 
-    private static Answers ask(
-            ClusterContext clusterContext, String service, int port, List<Machine> machines)
+    private Answers ask(String service, int port, List<Machine> machines)
             throws InterruptedException {
         List<Machine> asked = machines.subList(0, Math.min(MAX_NODES, machines.size()));
         List<Fanout.Job<Result>> jobs =
                 asked.stream()
                         .map(machine ->
-                                new Fanout.Job<>(
-                                        machine.name(), () -> probe(clusterContext, machine, port)))
+                                new Fanout.Job<>(machine.name(), () -> probe(machine, port)))
                         .toList();
         boolean http = false;
         var places = new ArrayList<String>();
@@ -99,14 +91,13 @@ public final class PublishedPorts {
     }
 
     /// A router in front of a server may pass nothing but its SSH port.
-    private static Result probe(ClusterContext clusterContext, Machine machine, int port)
-            throws InterruptedException {
+    private Result probe(Machine machine, int port) throws InterruptedException {
         var direct = new PortProbe(ClusterSsh.target(machine).host(), port);
-        Optional<String> own = new TranslatedServers(clusterContext.cluster()).find(machine);
+        Optional<String> own = new TranslatedServers(cluster).find(machine);
         if (own.isEmpty()) {
             return new Result(direct.await(TIMEOUT), false);
         }
-        var ssh = new AccessWiring(clusterContext).ssh();
+
         try (PortTunnel tunnel = PortTunnel.open(ssh, machine, own.get(), port)) {
             PortProbe.Answer there = new PortProbe(PortTunnel.HOST, tunnel.port()).await(TIMEOUT);
             PortProbe.Answer here = direct.await(Duration.ZERO);

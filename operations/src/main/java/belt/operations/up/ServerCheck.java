@@ -5,7 +5,7 @@ import belt.core.NameRanges;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.join.ClusterPool;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,11 +14,17 @@ import java.util.stream.Stream;
 ///
 /// @param again the command that applies the file once it is corrected
 public record ServerCheck(
-        ClusterContext clusterContext, Apis apis, Teardown removal, String again) {
+        ClusterState cluster,
+        Apis apis,
+        StateReader reader,
+        FileSites sites,
+        PoolCheck pool,
+        Teardown removal,
+        String again) {
     /// If the check fails, the servers that this run has set up are released, so that the corrected file starts afresh.
     void run(ClusterFile file, List<String> names, List<UpStep> steps) throws InterruptedException {
         try {
-            checkServers(file, clusterContext.cluster().inventory().require(names), steps);
+            checkServers(file, cluster.inventory().require(names), steps);
         } catch (BeltException.InvalidInput | BeltException.Conflict e) {
             List<String> setUp =
                     steps.stream()
@@ -39,14 +45,13 @@ public record ServerCheck(
     /// Repeats the plan's checks of sites and pool, with what own servers have said since they became nodes.
     private void checkServers(ClusterFile file, List<Machine> servers, List<UpStep> steps)
             throws InterruptedException {
-        CurrentState now = StateReader.currentState(file, false, clusterContext, apis, false);
-        FileSites.check(
+        CurrentState now = reader.currentState(file, false, false);
+        sites.check(
                 file,
                 now,
-                now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes().list(),
-                clusterContext);
+                now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes().list());
         if (now.nodes().isEmpty()) {
-            PoolCheck.checkNew(file, steps, clusterContext, ClusterPool.asked(apis, servers));
+            pool.checkNew(file, steps, ClusterPool.asked(apis, servers));
         }
     }
 

@@ -1,25 +1,22 @@
 package belt.operations.up;
 
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import java.util.HashMap;
 import java.util.Map;
 
 /// The providers' own names for the sizes in a file: a droplet that was ordered as `1gb` is listed as `s-1vcpu-1gb`.
-final class SizeNames {
-    private SizeNames() {}
+record SizeNames(ClusterProviders providers) {
 
     /// Asks only for the groups that have a machine whose size is spelled otherwise.
-    static Map<ClusterFile.Machines, String> of(
-            ClusterFile file, CurrentState currentState, ClusterContext clusterContext)
+    Map<ClusterFile.Machines, String> of(ClusterFile file, CurrentState currentState)
             throws InterruptedException {
         var names = new HashMap<ClusterFile.Machines, String>();
         for (ClusterFile.Machines group : file.machines()) {
             if (currentState.machines().values().stream().anyMatch(each -> differs(group, each))) {
-                try (MachineProvider provider =
-                        clusterContext.providers().open(group.provider(), group.options())) {
+                try (MachineProvider provider = providers.open(group.provider(), group.options())) {
                     names.put(group, provider.size(group.size()).text());
                 }
             }

@@ -9,13 +9,14 @@ import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.MachineListing;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.image.HelloImage;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,18 +28,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Reads the current state.
-public final class StateReader {
+public record StateReader(
+        ClusterState cluster, MachineListing listing, Apis apis, InstantSource clock) {
     private static final int MAX_PARALLEL = 32;
-
-    private StateReader() {}
 
     /// @param file determines what has to be read
     /// @param hello whether a service runs the image `hello`
     /// @param save whether the inventory may be brought up to date: only with the lock
-    public static CurrentState currentState(
-            ClusterFile file, boolean hello, ClusterContext clusterContext, Apis apis, boolean save)
+    public CurrentState currentState(ClusterFile file, boolean hello, boolean save)
             throws InterruptedException {
-        List<Machine> machines = new WorkspaceWiring(clusterContext).listing().refreshed(save);
+        List<Machine> machines = listing.refreshed(save);
         List<Machine> active =
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)
@@ -52,7 +51,7 @@ public final class StateReader {
                         .findFirst();
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
-                made(file, clusterContext, machines),
+                made(file, machines),
                 names,
                 outdated(answering),
                 withoutHello(file, hello, answering),
@@ -63,15 +62,14 @@ public final class StateReader {
 
     /// The names of machines that `up` made: those of the file, which it may finish, and others whose creation the journal
     /// ascribes to it.
-    private static Set<String> made(
-            ClusterFile file, ClusterContext clusterContext, List<Machine> machines) {
+    private Set<String> made(ClusterFile file, List<Machine> machines) {
         var named = new HashSet<>(file.names());
         List<Machine> others =
                 machines.stream().filter(machine -> !named.contains(machine.name())).toList();
         if (others.isEmpty()) {
             return Set.of();
         }
-        Set<String> ids = clusterContext.cluster().madeByUp(clusterContext.environment().clock());
+        Set<String> ids = cluster.madeByUp(clock);
         return others.stream()
                 .filter(machine ->
                         ids.contains(machine.id())

@@ -394,7 +394,7 @@ public sealed interface UpStep extends Step<UpTarget> {
     /// Runs the controller of groups as a service.
     ///
     /// @param managers those that lack its program
-    record RunController(GroupRules rules, List<String> managers) implements UpStep {
+    record RunController(ControllerService service, List<String> managers) implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
@@ -405,7 +405,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.groups().runController(rules, managers);
+            target.groups().runController(service, managers);
         }
     }
 

@@ -5,34 +5,57 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.join.JoinRole;
 import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.up.autoscale.GroupChanges;
+import belt.operations.up.autoscale.GroupController;
+import belt.operations.up.autoscale.GroupMembers;
+import belt.operations.up.autoscale.GroupOrders;
+import belt.operations.up.autoscale.GroupRemoval;
+import belt.operations.up.autoscale.GroupSurvey;
+import belt.operations.up.autoscale.Offers;
+import belt.operations.up.autoscale.StatusBoard;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.Inventory;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/// Creates the classes of `belt up` and `belt down`.
+/// Builds the classes of the `up` subject for a command.
 public final class UpWiring {
-    private final ClusterContext context;
+    private final Invocation context;
+    private final WorkspaceWiring workspace;
+    private final AccessWiring access;
+    private final MachinesWiring machines;
+    private final ApplicationsWiring applications;
+    private final MembershipWiring membership;
 
-    public UpWiring(ClusterContext context) {
+    public UpWiring(Invocation context) {
         this.context = context;
+        this.workspace = new WorkspaceWiring(context);
+        this.access = new AccessWiring(context);
+        this.machines = new MachinesWiring(context);
+        this.applications = new ApplicationsWiring(context);
+        this.membership = new MembershipWiring(context);
     }
 
     public CostEstimate costEstimate(Progress progress) {
-        return new CostEstimate(
-                new MachinesWiring(context).creator(progress),
-                context.environment(),
-                context.out());
+        return new CostEstimate(machines.creator(progress), context.environment(), context.out());
     }
 
     public Teardown teardown(Progress progress) {
         return new Teardown(
                 context.workspace(),
                 context.cluster(),
-                new MembershipWiring(context).nodeCleanup(progress),
-                new MachinesWiring(context).remover(progress),
+                membership.nodeCleanup(progress),
+                machines.remover(progress),
                 context.interrupts(),
                 progress);
     }
@@ -44,8 +67,8 @@ public final class UpWiring {
             Supplier<Progress> display) {
         return new UpRunner(
                 progress -> target(file, compose, recorder.command(), progress),
-                new ApplicationsWiring(context).stackRun(compose.logins()),
-                new ApplicationsWiring(context).claimReassigner(),
+                applications.stackRun(compose.logins()),
+                applications.claimReassigner(),
                 recorder,
                 context.interrupts(),
                 display);
@@ -53,44 +76,185 @@ public final class UpWiring {
 
     private UpTarget target(
             ClusterFile file, ComposePart compose, String again, Progress progress) {
-        Apis apis = new AccessWiring(context).apis();
+        Apis apis = access.apis();
         Inventory inventory = context.cluster().inventory();
-        var nodes = new MembershipWiring(context).nodeChanges();
+        var nodes = membership.nodeChanges();
         return new UpTarget(
                 new MachineChanges(
                         inventory,
-                        new MachinesWiring(context).creator(progress),
-                        new MachinesWiring(context).creations(progress),
-                        new MachinesWiring(context).power(progress),
-                        new MachinesWiring(context).provisioning(progress),
-                        new MembershipWiring(context).rollingNodeUpdate(progress),
+                        machines.creator(progress),
+                        machines.creations(progress),
+                        machines.power(progress),
+                        machines.provisioning(progress),
+                        membership.rollingNodeUpdate(progress),
                         progress),
                 new ProvisioningBatch(
                         inventory,
-                        new MachinesWiring(context)
-                                .provisioning(progress)
+                        machines.provisioning(progress)
                                 .withRunningServers()
                                 .withHello(compose.runsHello()),
                         progress,
                         again),
-                new ServerCheck(context, apis, teardown(progress), again),
-                teardown(progress),
-                new MemberChanges(
-                        context,
+                new ServerCheck(
                         context.cluster(),
                         apis,
+                        stateReader(),
+                        fileSites(),
+                        poolCheck(),
+                        teardown(progress),
+                        again),
+                teardown(progress),
+                new MemberChanges(
+                        context.cluster(),
+                        apis,
+                        membership.clusterInit(),
+                        membership.joiner(),
                         nodes,
-                        new MembershipWiring(context).evacuation(),
+                        membership.evacuation(),
                         progress),
                 new ClusterChanges(apis),
-                new ApplicationsWiring(context).stackRun(),
-                new FileRules(file, compose, context),
+                applications.stackRun(),
+                fileRules(file, compose),
                 new GroupSetup(
-                        inventory,
-                        apis,
-                        new MembershipWiring(context).joinUserData(progress),
-                        rules -> new ControllerService(context, rules),
-                        nodes,
-                        progress));
+                        inventory, apis, membership.joinUserData(progress), nodes, progress));
+    }
+
+    /// For a cluster that has no folder yet.
+    public NamesakeCheck namesakeCheck(ClusterFile file) {
+        var planned =
+                new ClusterContext(
+                        context,
+                        context.workspace().planned(file.name()),
+                        new ClusterConfig(file.machines().getFirst().provider(), Map.of()));
+        return new NamesakeCheck(planned.providers(), context.access(), context.out());
+    }
+
+    public ClusterComparer comparer(ClusterFile file, ComposePart compose) {
+        var steps =
+                new FileSteps(
+                        access.apis(),
+                        new CpuCheck(workspace.providers(), context.out()),
+                        fileSites(),
+                        poolCheck(),
+                        new SizeNames(workspace.providers()),
+                        new UnfinishedOrders(
+                                machines.creations(Progress.NONE), machines.creator(Progress.NONE)),
+                        context.out());
+        var risks =
+                new RiskForecast(
+                        context.cluster(),
+                        access.apis(),
+                        machines.managerSearch(),
+                        membership::outage);
+        return new ClusterComparer(
+                file,
+                compose,
+                access.apis(),
+                stateReader(),
+                steps,
+                fileRules(file, compose),
+                groups(),
+                risks);
+    }
+
+    private StateReader stateReader() {
+        return new StateReader(
+                context.cluster(),
+                workspace.listing(),
+                access.apis(),
+                context.environment().clock());
+    }
+
+    private FileSites fileSites() {
+        return new FileSites(workspace.providers(), membership::siteSurvey);
+    }
+
+    private PlannedSites plannedSites() {
+        return new PlannedSites(workspace.providers(), context.out());
+    }
+
+    private PoolCheck poolCheck() {
+        return new PoolCheck(
+                context.cluster(), access.apis(), membership.clusterPool(), plannedSites());
+    }
+
+    FileRules fileRules(ClusterFile file, ComposePart compose) {
+        return new FileRules(
+                file,
+                compose,
+                context.cluster(),
+                access.apis(),
+                machines.keptRules(),
+                machines.siteRules(),
+                plannedSites(),
+                context.out());
+    }
+
+    public PublishedPorts publishedPorts() {
+        return new PublishedPorts(context.cluster(), access.ssh());
+    }
+
+    public GroupsPart groups() {
+        return new GroupsPart(
+                workspace.listing(),
+                access.apis(),
+                rules ->
+                        new ControllerService(
+                                context.cluster(),
+                                workspace.providers(),
+                                context.environment(),
+                                this::controllerProgram,
+                                rules));
+    }
+
+    private ControllerProgram controllerProgram() {
+        return new ControllerProgram(
+                context.environment().home(),
+                access.ssh(),
+                membership.joinUserData(Progress.NONE).bundles());
+    }
+
+    public GroupController groupController() {
+        InstantSource clock = context.environment().clock();
+        var board = new StatusBoard(access.apis(), clock, context.out(), context.access());
+        var offers = new Offers(workspace.providers(), groupOrders(), clock, board);
+        return new GroupController(
+                context.cluster().folder(),
+                access.folderRefresh(),
+                access.apis(),
+                context.out(),
+                context.interrupts(),
+                this::groupChanges,
+                board,
+                new GroupSurvey(context.cluster(), workspace.listing(), clock, offers));
+    }
+
+    private GroupOrders groupOrders() {
+        return new GroupOrders(
+                workspace.providers(),
+                machines.creator(Progress.NONE),
+                () -> membership.joinUserData(Progress.NONE),
+                machines.operatorAddress());
+    }
+
+    private GroupChanges groupChanges(Set<String> vanished) {
+        var members = new GroupMembers(context.cluster(), access.apis(), membership.nodeChanges());
+        return new GroupChanges(
+                context.cluster(),
+                access.apis(),
+                members,
+                groupOrders(),
+                new GroupRemoval(
+                        access.apis(),
+                        members,
+                        membership.evacuation(),
+                        machines.remover(Progress.NONE),
+                        vanished),
+                () ->
+                        machines.creations(
+                                Progress.NONE, membership.finishes(Progress.NONE)::firstBoot),
+                () -> membership.joinFinish(Progress.NONE, JoinRole.WORKER),
+                machines.provisioning(Progress.NONE),
+                NodeBundles.of(context.environment()));
     }
 }

@@ -50,10 +50,11 @@ class FileRulesTest {
                         %s
                         """
                                 .formatted(provider, ports, more));
-        return new FileRules(
-                file,
-                ComposePart.of(world.context.environment(), world.context.out(), file, false),
-                world.context);
+        return new UpWiring(world.context)
+                .fileRules(
+                        file,
+                        ComposePart.of(
+                                world.context.environment(), world.context.out(), file, false));
     }
 
     private static List<String> lines(List<UpStep> steps) {
@@ -136,7 +137,7 @@ class FileRulesTest {
                             ports: ["9000-9099:9000-9099/udp", "127.0.0.1:5432:5432", "80", "22:22"]
                         """);
         FileRules rules = rules(AWS, "", "compose: " + compose);
-        assertThat(lines(rules.aroundNew(List.of())))
+        assertThat(lines(rules.around(List.of(), CurrentState.NOTHING)))
                 .containsExactly(
                         "+ firewall aws  open 9000-9099/udp to everybody",
                         "+ firewall aws  open the ports that the cluster chooses for demo_app to everybody");

@@ -7,11 +7,10 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
-import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.group.StoredGroups;
 import belt.operations.machines.MachinesWiring;
-import belt.operations.up.autoscale.GroupController;
+import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -41,7 +40,7 @@ final class Autoscale implements Command {
         }
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules = GroupRules.of(StoredGroups.of(call.apis().manager().client()).policy());
-        var controller = new GroupController(context, Progress.NONE);
+        var controller = new UpWiring(context).groupController();
         return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {
                     if (rules.groups().isEmpty()) {

@@ -47,9 +47,11 @@ final class Apply implements Command {
         SavedPlan plan = SavedPlan.read(file);
         var inputs = new PlanInputs(file);
         requireItsCluster(call, plan);
-        var check = new PlanCheck(plan, call.argument(0), call.out());
-        return !call.planning()
-                        && specs.apply(plan.words()).filter(Spec::executesItsPlan).isPresent()
+        Optional<Spec> command = specs.apply(plan.words());
+        var check =
+                new PlanCheck(
+                        plan, command.map(Spec::name).orElse(""), call.argument(0), call.out());
+        return !call.planning() && command.filter(Spec::executesItsPlan).isPresent()
                 ? applyInOneRun(call, check, inputs)
                 : checkThenRun(call, check, inputs);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,8 +17,21 @@ import java.util.stream.Stream;
 /// Compares what a command would do now with a saved plan.
 ///
 /// @param file the saved plan's name, as the operator wrote it
-record PlanCheck(SavedPlan saved, String file, Reporter out) {
+/// @param command the name of its command
+record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
     private static final int SHOWN = 10;
+
+    /// The commands whose digest covers specs, which older releases encoded differently.
+    private static final Set<String> WITH_SPECS =
+            Set.of(
+                    "up",
+                    "stack deploy",
+                    "service create",
+                    "service update",
+                    "service rollback",
+                    "network create",
+                    "secret create",
+                    "config create");
 
     /// New values that older releases printed like this one does, but under the API's field names.
     private static final Pattern OLD_VALUE =
@@ -42,7 +56,7 @@ record PlanCheck(SavedPlan saved, String file, Reporter out) {
 
     /// Another release's digest of specs cannot be computed again, so file times stand in for it.
     private void requireUnmodified(PlanInputs inputs) {
-        if (saved.revision() == SavedPlan.REVISION || !inputs.hasSpecs()) {
+        if (saved.revision() == SavedPlan.REVISION || !WITH_SPECS.contains(command)) {
             throw changedInputs();
         }
         Optional<Path> modified = inputs.findModifiedAfterPlan();

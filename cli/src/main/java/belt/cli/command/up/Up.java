@@ -17,8 +17,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.up.ComposePart;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
-import belt.operations.up.GroupsPart;
-import belt.operations.up.NamesakeCheck;
+import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.state.ClusterState;
@@ -76,7 +75,7 @@ final class Up implements Command {
         boolean fresh = !call.workspace().clusters().contains(file.name());
         if (fresh) {
             Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
-            NamesakeCheck.check(call.invocation(), file);
+            new UpWiring(call.invocation()).namesakeCheck(file).check(file);
         } else {
             new AccessWiring(call.invocation(), existing(call, file)).folderRefresh().run();
         }
@@ -98,12 +97,7 @@ final class Up implements Command {
                                 new UpRounds(
                                                 call,
                                                 context,
-                                                fresh
-                                                        ? file.sized(Set.of())
-                                                        : GroupsPart.sized(
-                                                                file,
-                                                                context,
-                                                                call.access().writes()),
+                                                sized(call, context, file, fresh),
                                                 compose,
                                                 needs,
                                                 fresh)
@@ -136,6 +130,13 @@ final class Up implements Command {
             call.out().line("nothing to do");
         }
         UpSummary.show(call, applied.file(), compose, context, apis, applied.changed());
+    }
+
+    private static ClusterFile sized(
+            Call call, ClusterContext context, ClusterFile file, boolean fresh) {
+        return fresh
+                ? file.sized(Set.of())
+                : new UpWiring(context).groups().sized(file, call.access().writes());
     }
 
     private static ClusterState existing(Call call, ClusterFile file) {

@@ -4,18 +4,15 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
+import belt.operations.up.ClusterComparer;
 import belt.operations.up.Comparison;
 import belt.operations.up.ComposePart;
-import belt.operations.up.CpuCheck;
-import belt.operations.up.CurrentState;
-import belt.operations.up.FileSites;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpStep;
@@ -89,13 +86,10 @@ final class UpRounds {
     }
 
     private Comparison compare() throws InterruptedException {
-        if (fresh && call.planning()) {
-            CpuCheck.check(file, CurrentState.NOTHING, context);
-            FileSites.check(file, CurrentState.NOTHING, List.of(), context);
-            return Comparison.ofNew(file, compose, context);
-        }
-        return Comparison.of(
-                file, compose, context, new AccessWiring(context).apis(), call.access().writes());
+        ClusterComparer comparer = new UpWiring(context).comparer(file, compose);
+        return fresh && call.planning()
+                ? comparer.compareNew()
+                : comparer.compare(call.access().writes());
     }
 
     private void execute(Comparison plan) throws InterruptedException {

@@ -9,6 +9,7 @@ import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.up.ComposePart;
 import belt.operations.up.PublishedPorts;
+import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
@@ -31,10 +32,10 @@ final class UpSummary {
             boolean changed)
             throws InterruptedException {
         ClusterClient manager = apis.manager().client();
+        PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
         List<Machine> machines = machines(file, clusterContext);
         if (call.out().structured()) {
-            List<PublishedPorts.Answers> answers =
-                    PublishedPorts.ask(clusterContext, compose.published(), machines);
+            List<PublishedPorts.Answers> answers = ports.ask(compose.published(), machines);
             List<String> names = compose.allServices();
             call.out()
                     .one(
@@ -70,7 +71,7 @@ final class UpSummary {
             }
         }
         call.out().line("");
-        PortReport.show(call, PublishedPorts.ask(clusterContext, compose.published(), machines));
+        PortReport.show(call, ports.ask(compose.published(), machines));
         RouteReport.show(call, apis, compose.allServices());
         call.out().next("belt service ls");
     }

@@ -25,8 +25,6 @@ import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.UpgradePlan;
-import belt.operations.membership.upgrade.UpgradePlanner;
-import belt.operations.membership.upgrade.UpgradeRun;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Invocation;
@@ -171,7 +169,8 @@ final class Upgrade implements Command {
         // a saved plan was made from the package lists that the machines already have
         boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
-        var planner = new UpgradePlanner(clusterContext, nodes, scope, call.get(batch));
+        var membership = new MembershipWiring(clusterContext);
+        var planner = membership.upgradePlanner(nodes, scope, call.get(batch));
         UpgradePlan plan =
                 switch (spelling) {
                     case CLUSTER -> planner.cluster(named, all);
@@ -203,8 +202,7 @@ final class Upgrade implements Command {
                                 .run(
                                         shown,
                                         progress ->
-                                                new UpgradeRun(clusterContext, progress, again)
-                                                        .run(plan));
+                                                membership.upgradeRun(progress, again).run(plan));
                     }
                     if (!drained(nodes, named).isEmpty()) {
                         remindOfDrained(

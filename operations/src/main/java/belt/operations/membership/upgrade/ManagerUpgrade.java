@@ -5,17 +5,19 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
-import belt.operations.machines.MachinesWiring;
-import belt.operations.membership.MembershipWiring;
+import belt.operations.machines.machine.MachinePower;
+import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.power.ResizeOrder;
 import belt.operations.membership.power.ResizePlan;
+import belt.operations.membership.power.ResizeRun;
 import belt.operations.membership.rolling.Batch;
+import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.RecoveryWaiter;
-import belt.operations.membership.rolling.StageProgress;
+import belt.operations.membership.rolling.RollingOperation;
 import belt.operations.membership.upgrade.ManagerUpgradePlan.Step;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
 import java.util.List;
@@ -24,27 +26,32 @@ import org.jspecify.annotations.Nullable;
 /// Upgrades managers while the cluster works: each is demoted, changed and promoted before the next one begins. A label on the
 /// node remembers that it was a manager, so that any operator can finish an interrupted upgrade.
 ///
-/// @param clusterContext the cluster
 /// @param progress shows how far each manager is
 /// @param command continues with the upgrade; the label's value
-public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, String command) {
+public record ManagerUpgrade(
+        ClusterState cluster,
+        RollingOperation rolling,
+        MemberSteps members,
+        MachineSteps machines,
+        MachinePower power,
+        ResizeRun resize,
+        NodeProvisioning provisioning,
+        Progress progress,
+        String command) {
     /// Ends at the first manager that does not come back: the next one might be one too many.
     ///
     /// @throws BeltException if one of them was not upgraded
     public void run(ManagerUpgradePlan plan) throws InterruptedException {
         progress.expect(plan.steps().size());
-        new MembershipWiring(clusterContext)
-                .rollingOperation(progress)
-                .run(
-                        plan.steps().stream().map(List::of).toList(),
-                        Step::machine,
-                        one -> List.of(batch -> one.getFirst().execute(new Turn(batch))));
+        rolling.run(
+                plan.steps().stream().map(List::of).toList(),
+                Step::machine,
+                one -> List.of(batch -> one.getFirst().execute(new Turn(batch))));
     }
 
     /// What a step can do to the manager whose turn it is.
     public final class Turn {
         private final Batch batch;
-        private final MemberSteps members = new MemberSteps(clusterContext, progress);
 
         private Turn(Batch batch) {
             this.batch = batch;
@@ -70,7 +77,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
         /// A manager that cannot be upgraded is not demoted: it must be possible to log in, and the node bundle must be
         /// whole. One that gets another size may be stopped.
         void requireUpgradable(Machine machine) throws InterruptedException {
-            var provisioning = new MachinesWiring(clusterContext).provisioning(Progress.NONE);
+
             for (Outcome<Plan> outcome : provisioning.pending(List.of(machine))) {
                 if (outcome instanceof Outcome.Failed<Plan>(_, var problem)) {
                     throw problem;
@@ -80,24 +87,18 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
         /// A failure is only recorded: the node becomes a manager again if it can.
         void change(Machine planned, ResizePlan.@Nullable Change size) throws InterruptedException {
-            var stage = new StageProgress(progress);
+
             try {
                 if (size != null) {
-                    new MembershipWiring(clusterContext)
-                            .resizeRun(stage)
-                            .run(ResizeOrder.of(List.of(size), Managers.NONE));
+                    resize.run(ResizeOrder.of(List.of(size), Managers.NONE));
                 }
-                Machine machine = clusterContext.cluster().inventory().latest(planned);
+                Machine machine = cluster.inventory().latest(planned);
                 if (StoppedMachines.isRecorded(machine)) {
                     progress.state(machine.name(), "starting");
-                    OutcomeSummary.require(
-                            new MachinesWiring(clusterContext).power(stage).start(List.of(machine)),
-                            "did not start");
+                    OutcomeSummary.require(power.start(List.of(machine)), "did not start");
                 }
                 boolean grewRunning = size != null && !size.down();
-                new MembershipWiring(clusterContext)
-                        .machineSteps(stage)
-                        .updateDaemon(
+                machines.updateDaemon(
                                 _ -> true,
                                 grewRunning
                                         ? RecoveryWaiter.Daemon.RESTARTED

@@ -3,16 +3,17 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Role;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.power.ResizePlan.Change;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -98,29 +99,29 @@ public record ManagerUpgradePlan(
     /// @param size their new size; empty = as it is
     /// @throws BeltException.InvalidInput if one of them is no manager
     public static ManagerUpgradePlan of(
-            ClusterContext clusterContext,
+            ClusterState cluster,
+            ClusterProviders providers,
+            PendingUpdates pending,
             List<Machine> chosen,
             List<NodeSummary> nodes,
             Optional<String> size)
             throws InterruptedException {
-        Map<String, NodeSummary> byName = MachineNodes.of(clusterContext.cluster(), nodes).byName();
+        Map<String, NodeSummary> byName = MachineNodes.of(cluster, nodes).byName();
         byName.values().removeIf(each -> !isManager(each));
         List<Machine> machines =
                 chosen.isEmpty()
-                        ? clusterContext.cluster().inventory().machines().stream()
+                        ? cluster.inventory().machines().stream()
                                 .filter(machine -> byName.containsKey(machine.name()))
                                 .toList()
                         : chosen;
         requireManagers(machines, byName.keySet());
         ResizePlan resize =
-                size.isPresent()
-                        ? ResizePlan.of(clusterContext.providers(), machines, size.get())
-                        : null;
+                size.isPresent() ? ResizePlan.of(providers, machines, size.get()) : null;
         Map<String, Change> changes = new LinkedHashMap<>();
         if (resize != null) {
             resize.changes().forEach(change -> changes.put(change.machine().name(), change));
         }
-        Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
+        Map<String, String> updates = pending.of(machines);
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -144,7 +145,7 @@ public record ManagerUpgradePlan(
                 List.copyOf(steps),
                 List.copyOf(current),
                 resize,
-                loss(clusterContext, steps.stream().map(Step::machine).toList(), nodes));
+                loss(cluster, steps.stream().map(Step::machine).toList(), nodes));
     }
 
     /// Whether a node is a manager, or would be one but for an interrupted upgrade.
@@ -174,8 +175,8 @@ public record ManagerUpgradePlan(
 
     /// Each manager leaves the quorum while it is upgraded: the others have to decide without it.
     private static @Nullable Loss loss(
-            ClusterContext clusterContext, List<Machine> machines, List<NodeSummary> nodes) {
-        var managers = Managers.of(MachineNodes.of(clusterContext.cluster(), nodes));
+            ClusterState cluster, List<Machine> machines, List<NodeSummary> nodes) {
+        var managers = Managers.of(MachineNodes.of(cluster, nodes));
         for (Machine machine : machines) {
             Optional<String> loss = managers.lossAfter(Set.of(machine.name()));
             if (loss.isPresent()) {
@@ -188,7 +189,7 @@ public record ManagerUpgradePlan(
                                         + " not answer: ";
                 return new Loss(
                         who + "without " + machine.name() + " " + loss.get(),
-                        silent.isEmpty() ? promotion(nodes) : revival(clusterContext, silent));
+                        silent.isEmpty() ? promotion(nodes) : revival(cluster, silent));
             }
         }
         return null;
@@ -204,9 +205,9 @@ public record ManagerUpgradePlan(
     }
 
     /// Machines that are off are started; of others it is to be found out why they are silent.
-    private static String revival(ClusterContext clusterContext, List<String> silent) {
+    private static String revival(ClusterState cluster, List<String> silent) {
         List<String> stopped =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .filter(machine -> machine.state() == MachineState.STOPPED)
                         .map(Machine::name)
                         .filter(silent::contains)
@@ -253,9 +254,8 @@ public record ManagerUpgradePlan(
     }
 
     /// What becomes of tasks: a demoted manager loses those that must run on a manager, a stopped one all.
-    public Relocation relocation(ClusterContext clusterContext) throws InterruptedException {
-        Forecast forecast =
-                Forecast.of(new AccessWiring(clusterContext.silent()).apis().manager().client());
+    public Relocation relocation(Apis apis) throws InterruptedException {
+        Forecast forecast = Forecast.of(apis.manager().client());
         for (Step step : steps) {
             NodeSummary node = step.node();
             if (step.change() != null && step.change().down()) {

@@ -3,20 +3,21 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.StopRequest;
 import belt.model.Role;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.RollingOperation.Step;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,29 +27,26 @@ import java.util.Set;
 /// The steps of rolling operations that take nodes out of the cluster's work, and put them back. Each leaves a label on the
 /// node, so that any operator can finish what was interrupted.
 ///
-/// @param clusterContext the cluster
 /// @param progress shows how far each node is
-record MemberSteps(ClusterContext clusterContext, Progress progress) {
+public record MemberSteps(
+        ClusterState cluster,
+        Apis apis,
+        NodeChanges nodes,
+        Evacuation evacuation,
+        Reporter out,
+        StopRequest stop,
+        Duration timeout,
+        Progress progress) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private NodeChanges nodes() {
-        return new MembershipWiring(clusterContext).nodeChanges();
-    }
-
     private NodeSummary current(NodeSummary node) throws InterruptedException {
-        return new AccessWiring(clusterContext)
-                .apis()
-                .manager()
-                .client()
-                .nodes()
-                .require(node.id());
+        return apis.manager().client().nodes().require(node.id());
     }
 
     /// The state of the managers may have changed since the plan was made.
     Step requireQuorumWithout(NodeSummary manager) {
         return _ -> {
-            Managers managers =
-                    Managers.of(MachineNodes.of(clusterContext.cluster(), nodes().list()));
+            Managers managers = Managers.of(MachineNodes.of(cluster, nodes.list()));
             var loss = managers.lossAfter(Set.of(managers.nameOf(manager)));
             if (loss.isPresent()) {
                 throw new BeltException.Refused(
@@ -69,7 +67,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
         return batch -> {
             moving.forEach(node -> progress.state(node.hostname(), "moving its tasks"));
             try {
-                var evacuation = new MembershipWiring(clusterContext).evacuation();
+
                 evacuation.requireAsPlanned(moving, agreed);
                 evacuation.begin(moving);
                 batch.onAbort(_ -> sayDrained(moving));
@@ -91,7 +89,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
                     ready.add(node);
                 }
             }
-            Evacuation.end(new AccessWiring(clusterContext).apis(), ready);
+            Evacuation.end(apis, ready);
             sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
         };
     }
@@ -100,24 +98,21 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     private boolean isUsable(Batch batch, NodeSummary node) throws InterruptedException {
         List<Machine> machine =
                 batch.machines(each -> each.name().equals(node.hostname())).stream()
-                        .map(clusterContext.cluster().inventory()::latest)
+                        .map(cluster.inventory()::latest)
                         .toList();
         return batch.findProblem(node.hostname()).isEmpty()
-                || (current(node).ready()
-                        && !new AccessWiring(clusterContext).apis().answering(machine).isEmpty());
+                || (current(node).ready() && !apis.answering(machine).isEmpty());
     }
 
     private void sayDrained(List<NodeSummary> nodes) {
         List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
         if (!names.isEmpty()) {
-            clusterContext
-                    .out()
-                    .warn(
-                            String.join(", ", names)
-                                    + (names.size() == 1 ? " is" : " are")
-                                    + " drained for now: the same command continues; belt node upgrade "
-                                    + String.join(" ", names)
-                                    + " alone lets tasks come back");
+            out.warn(
+                    String.join(", ", names)
+                            + (names.size() == 1 ? " is" : " are")
+                            + " drained for now: the same command continues; belt node upgrade "
+                            + String.join(" ", names)
+                            + " alone lets tasks come back");
         }
     }
 
@@ -128,21 +123,19 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
         return batch -> {
             batch.onAbort(_ -> {
                 if (mayBeWorker(node)) {
-                    clusterContext
-                            .out()
-                            .warn(
-                                    node.hostname()
-                                            + " is a worker for now: "
-                                            + command
-                                            + " makes it a manager again");
+                    out.warn(
+                            node.hostname()
+                                    + " is a worker for now: "
+                                    + command
+                                    + " makes it a manager again");
                 }
             });
             if (node.manager()) {
                 progress.state(node.hostname(), "demoting");
-                nodes().changeLabels(
-                                node.hostname(),
-                                labels -> NodeLabels.with(labels, NodeLabels.UPGRADING, command));
-                nodes().setRole(node.id(), false);
+                nodes.changeLabels(
+                        node.hostname(),
+                        labels -> NodeLabels.with(labels, NodeLabels.UPGRADING, command));
+                nodes.setRole(node.id(), false);
             }
         };
     }
@@ -163,22 +156,21 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
                 throw batch.findProblem(node.hostname()).orElseThrow();
             }
             progress.state(node.hostname(), "promoting");
-            nodes().setRole(node.id(), true);
+            nodes.setRole(node.id(), true);
             awaitReachable(node);
             // an interrupted run may have left the second
-            nodes().changeLabels(
-                            node.hostname(),
-                            labels ->
-                                    NodeLabels.without(
-                                            labels,
-                                            Set.of(NodeLabels.UPGRADING, NodeLabels.RESTARTING)));
+            nodes.changeLabels(
+                    node.hostname(),
+                    labels ->
+                            NodeLabels.without(
+                                    labels, Set.of(NodeLabels.UPGRADING, NodeLabels.RESTARTING)));
         };
     }
 
     private void awaitReachable(NodeSummary node) throws InterruptedException {
-        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        Deadline deadline = Deadline.in(timeout);
         while (!isReachable(node)) {
-            clusterContext.interrupts().check();
+            stop.check();
             if (!deadline.pause(POLL_INTERVAL)) {
                 throw new BeltException.StillRunning(
                                 OperateProblem.NOT_READY,

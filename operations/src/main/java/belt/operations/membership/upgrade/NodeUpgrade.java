@@ -4,17 +4,16 @@ import belt.client.NodeSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.rolling.Batch;
+import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
 import belt.operations.membership.rolling.RollingOperation;
-import belt.operations.membership.rolling.StageProgress;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Step;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
@@ -26,35 +25,39 @@ import java.util.Map;
 /// Upgrades nodes in batches while the cluster works. Tasks move away first where containers may end; the next batch
 /// begins when all nodes of this one are ready again.
 ///
-/// @param clusterContext the cluster
 /// @param progress shows how far each node is
-/// @param batch how many workers at once
-/// @param agreed what the operator was told of tasks and their data
+/// @param parallel the maximum of concurrent SSH sessions
 public record NodeUpgrade(
-        ClusterContext clusterContext, Progress progress, int batch, Relocation agreed) {
+        ClusterState cluster,
+        RollingOperation rolling,
+        MemberSteps members,
+        MachineSteps machines,
+        Evacuation evacuation,
+        ClusterSsh ssh,
+        int parallel,
+        Progress progress) {
 
     /// @param nodes all nodes of the cluster
+    /// @param batch how many workers at once
+    /// @param agreed what the operator was told about tasks and their data
     /// @return one outcome a node, except for those not tried after a failure
-    public List<Outcome<Machine>> run(NodeUpgradePlan plan, List<NodeSummary> nodes)
+    public List<Outcome<Machine>> run(
+            NodeUpgradePlan plan, List<NodeSummary> nodes, int batch, Relocation agreed)
             throws InterruptedException {
         progress.expect(plan.steps().size());
-        return new MembershipWiring(clusterContext)
-                .rollingOperation(progress)
-                .run(
-                        plan.batches(MachineNodes.of(clusterContext.cluster(), nodes), batch),
-                        Step::machine,
-                        this::steps);
+        return rolling.run(
+                plan.batches(MachineNodes.of(cluster, nodes), batch),
+                Step::machine,
+                planned -> steps(planned, agreed));
     }
 
-    private List<RollingOperation.Step> steps(List<Step> planned) {
+    private List<RollingOperation.Step> steps(List<Step> planned, Relocation agreed) {
         var work = new NodeBatch();
         planned.forEach(step -> step.execute(work));
         List<NodeSummary> moving = work.drained();
-        var members = new MemberSteps(clusterContext, progress);
-        var machines =
-                new MembershipWiring(clusterContext).machineSteps(new StageProgress(progress));
+
         RollingOperation.Step packages = each -> runCommands(work.commands(), each);
-        var evacuation = new MembershipWiring(clusterContext).evacuation();
+
         var waiting = new HashMap<String, Long>();
         return List.of(
                 _ -> waiting.putAll(evacuation.runningWithClaims(moving)),
@@ -79,13 +82,12 @@ public record NodeUpgrade(
 
     private void runCommands(Map<Machine, List<NodeBatch.Command>> commands, Batch together)
             throws InterruptedException {
-        SshClient client =
-                new AccessWiring(clusterContext).ssh().client(List.copyOf(commands.keySet()));
+        SshClient client = ssh.client(List.copyOf(commands.keySet()));
         var jobs = new ArrayList<Fanout.Job<Machine>>();
         commands.forEach((machine, own) ->
                 jobs.add(
                         new Fanout.Job<>(machine.name(), () -> runCommands(client, machine, own))));
-        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(parallel).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 together.fail(name, problem);
             }

@@ -2,26 +2,20 @@ package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.core.Fanout;
-import belt.core.Outcome;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
-import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-import belt.provision.ssh.SshClient;
-import belt.provision.ssh.SshSession;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -160,19 +154,19 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     /// @param nodes all nodes of the cluster
     /// @throws BeltException.InvalidInput if one of them is no node of the cluster
     public static NodeUpgradePlan of(
-            ClusterContext clusterContext,
+            ClusterState cluster,
+            PendingUpdates pending,
             List<Machine> machines,
             List<NodeSummary> nodes,
             Scope scope)
             throws InterruptedException {
-        Map<String, NodeSummary> byName = MachineNodes.of(clusterContext.cluster(), nodes).byName();
-        Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
+        Map<String, NodeSummary> byName = MachineNodes.of(cluster, nodes).byName();
+        Map<String, String> updates = pending.of(machines);
         List<Machine> asked =
                 machines.stream()
                         .filter(each -> !isLeftStopped(each, byName.get(each.name())))
                         .toList();
-        Map<String, Newer> newer =
-                scope.packages() ? newer(clusterContext, asked, scope) : Map.of();
+        Map<String, Newer> newer = scope.packages() ? pending.newer(asked, scope) : Map.of();
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -203,38 +197,6 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         return machine.state() == MachineState.STOPPED && node != null && Evacuation.isMarked(node);
     }
 
-    /// @throws BeltException if a machine cannot be asked: it could not be upgraded either
-    private static Map<String, Newer> newer(
-            ClusterContext clusterContext, List<Machine> machines, Scope scope)
-            throws InterruptedException {
-
-        SshClient ssh = new AccessWiring(clusterContext).ssh().reader(machines);
-        List<Fanout.Job<Newer>> jobs =
-                machines.stream()
-                        .map(machine ->
-                                new Fanout.Job<>(machine.name(), () -> newer(ssh, machine, scope)))
-                        .toList();
-        var found = new HashMap<String, Newer>();
-        for (Outcome<Newer> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
-            switch (outcome) {
-                case Outcome.Done<Newer>(var name, var value) -> found.put(name, value);
-                case Outcome.Failed<Newer>(_, var problem) -> throw problem;
-            }
-        }
-        return found;
-    }
-
-    private static Newer newer(SshClient ssh, Machine machine, Scope scope)
-            throws InterruptedException {
-        try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
-            Newer all = PackageUpgrades.newer(session, scope.refresh());
-            return new Newer(
-                    all.engine(),
-                    scope.system() ? all.packages() : 0,
-                    scope.system() && all.reboot());
-        }
-    }
-
     /// Workers whose tasks continue together, then the others in batches, then managers sequentially, the leader last.
     List<List<Step>> batches(MachineNodes nodes, int size) {
         var batches = new ArrayList<List<Step>>();
@@ -256,17 +218,17 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     }
 
     /// What becomes of the tasks that have to move, batch after batch.
-    public Relocation relocation(ClusterContext clusterContext, List<NodeSummary> nodes, int size)
+    public Relocation relocation(ClusterState cluster, Apis apis, List<NodeSummary> nodes, int size)
             throws InterruptedException {
         if (interrupted().isEmpty()) {
             return Relocation.NONE;
         }
         List<List<NodeSummary>> groups =
-                batches(MachineNodes.of(clusterContext.cluster(), nodes), size).stream()
+                batches(MachineNodes.of(cluster, nodes), size).stream()
                         .map(batch ->
                                 batch.stream().filter(Step::interrupts).map(Step::node).toList())
                         .toList();
-        return Forecast.of(new AccessWiring(clusterContext.silent()).apis().manager().client())
+        return Forecast.of(apis.manager().client())
                 .inTurn(groups, Evacuation::availabilityAfter)
                 .result();
     }

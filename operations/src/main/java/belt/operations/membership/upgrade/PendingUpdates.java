@@ -1,32 +1,32 @@
 package belt.operations.membership.upgrade;
 
 import belt.core.BeltException;
+import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.machines.MachinesWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
+import belt.operations.membership.upgrade.PackageUpgrades.Newer;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
+import belt.provision.ssh.SshClient;
+import belt.provision.ssh.SshSession;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What provisioning would change on nodes, in the words of an upgrade's plan.
-final class PendingUpdates {
+/// Asks machines what provisioning would change on them, and which packages are newer.
+public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int parallel) {
     private static final String UNKNOWN = "update beltd and its settings";
-
-    private PendingUpdates() {}
 
     /// By the names of the machines that are not up to date. One that cannot be asked is among them.
     ///
     /// @throws BeltException if the node bundle is damaged
-    static Map<String, String> of(ClusterContext clusterContext, List<Machine> machines)
-            throws InterruptedException {
+    Map<String, String> of(List<Machine> machines) throws InterruptedException {
         var updates = new HashMap<String, String>();
-        for (Outcome<Plan> outcome :
-                new MachinesWiring(clusterContext).provisioning(Progress.NONE).pending(machines)) {
+        for (Outcome<Plan> outcome : provisioning.pending(machines)) {
             switch (outcome) {
                 case Outcome.Done<Plan>(var name, var plan) -> {
                     if (!plan.isEmpty()) {
@@ -53,5 +53,36 @@ final class PendingUpdates {
             }
         }
         return UNKNOWN;
+    }
+
+    /// @throws BeltException if a machine cannot be asked: it could not be upgraded either
+    Map<String, Newer> newer(List<Machine> machines, Scope scope) throws InterruptedException {
+
+        SshClient client = ssh.reader(machines);
+        List<Fanout.Job<Newer>> jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(
+                                        machine.name(), () -> newer(client, machine, scope)))
+                        .toList();
+        var found = new HashMap<String, Newer>();
+        for (Outcome<Newer> outcome : new Fanout(parallel).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done<Newer>(var name, var value) -> found.put(name, value);
+                case Outcome.Failed<Newer>(_, var problem) -> throw problem;
+            }
+        }
+        return found;
+    }
+
+    private static Newer newer(SshClient ssh, Machine machine, Scope scope)
+            throws InterruptedException {
+        try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
+            Newer all = PackageUpgrades.newer(session, scope.refresh());
+            return new Newer(
+                    all.engine(),
+                    scope.system() ? all.packages() : 0,
+                    scope.system() && all.reboot());
+        }
     }
 }

@@ -1,9 +1,11 @@
 package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +16,10 @@ import java.util.function.Predicate;
 /// @param nodes all nodes of the cluster
 /// @param batch how many workers are drained at once
 public record UpgradePlanner(
-        ClusterContext clusterContext,
+        ClusterState cluster,
+        ClusterProviders providers,
+        Apis apis,
+        PendingUpdates pending,
         List<NodeSummary> nodes,
         NodeUpgradePlan.Scope scope,
         int batch) {
@@ -41,7 +46,8 @@ public record UpgradePlanner(
         return plan(
                 managers.isEmpty()
                         ? NO_MANAGERS
-                        : ManagerUpgradePlan.of(clusterContext, managers, nodes, Optional.empty()),
+                        : ManagerUpgradePlan.of(
+                                cluster, providers, pending, managers, nodes, Optional.empty()),
                 chosen.stream().filter(each -> !onlyBeltd || !managers.contains(each)).toList());
     }
 
@@ -51,7 +57,8 @@ public record UpgradePlanner(
     /// @param size their new size; empty if they keep theirs
     public UpgradePlan managers(List<Machine> named, Optional<String> size)
             throws InterruptedException {
-        return plan(ManagerUpgradePlan.of(clusterContext, named, nodes, size), List.of());
+        return plan(
+                ManagerUpgradePlan.of(cluster, providers, pending, named, nodes, size), List.of());
     }
 
     /// Each node in place.
@@ -64,18 +71,18 @@ public record UpgradePlanner(
 
     private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others)
             throws InterruptedException {
-        NodeUpgradePlan inPlace = NodeUpgradePlan.of(clusterContext, others, nodes, scope);
+        NodeUpgradePlan inPlace = NodeUpgradePlan.of(cluster, pending, others, nodes, scope);
         return new UpgradePlan(
                 nodes,
                 managers,
-                managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(clusterContext),
+                managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
                 inPlace,
-                inPlace.relocation(clusterContext, nodes, batch),
+                inPlace.relocation(cluster, apis, nodes, batch),
                 batch);
     }
 
     private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {
-        MachineNodes mapping = MachineNodes.of(clusterContext.cluster(), nodes);
+        MachineNodes mapping = MachineNodes.of(cluster, nodes);
         return machines.stream()
                 .filter(machine -> mapping.find(machine.name()).filter(wanted).isPresent())
                 .toList();

@@ -2,36 +2,27 @@ package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
 import belt.core.Outcome;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.access.api.Apis;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 
 /// Carries out an {@link UpgradePlan}.
-///
-/// @param again the command that continues it after an interruption
-public record UpgradeRun(ClusterContext clusterContext, Progress progress, String again) {
+public record UpgradeRun(
+        ClusterState cluster, Apis apis, ManagerUpgrade managers, NodeUpgrade inPlace) {
     public void run(UpgradePlan plan) throws InterruptedException {
         List<NodeSummary> nodes = plan.nodes();
         if (!plan.managers().steps().isEmpty()) {
-            new ManagerUpgrade(clusterContext, progress, again).run(plan.managers());
+            managers.run(plan.managers());
             if (plan.inPlace().steps().isEmpty()) {
                 return;
             }
-            nodes =
-                    new AccessWiring(clusterContext)
-                            .apis()
-                            .manager()
-                            .client()
-                            .nodes()
-                            .list(); // another manager leads now
+            nodes = apis.manager().client().nodes().list(); // another manager leads now
         }
         List<Outcome<Machine>> outcomes =
-                new NodeUpgrade(clusterContext, progress, plan.batch(), plan.byDrain())
-                        .run(plan.inPlace(), nodes);
-        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                inPlace.run(plan.inPlace(), nodes, plan.batch(), plan.byDrain());
+        OutcomeSummary.remember(cluster, outcomes);
         OutcomeSummary.require(outcomes, "were not upgraded");
     }
 }

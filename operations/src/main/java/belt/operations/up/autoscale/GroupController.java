@@ -2,18 +2,22 @@ package belt.operations.up.autoscale;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.StopRequest;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupStatus;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
+import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /// Keeps the groups of a cluster whole and between their bounds: it looks, takes one step, and looks again. It holds the cluster's lock only
 /// for a step, and decides anew once it has it, so operators and other controllers may work beside it. Not thread-safe.
@@ -23,8 +27,13 @@ public final class GroupController {
     /// The pause is at least so many times as long as the look, which is long in a large cluster.
     private static final int REST = 4;
 
-    private final ClusterContext context;
-    private final Progress progress;
+    private final Path folder;
+    private final FolderRefresh refresh;
+    private final Apis apis;
+    private final Reporter out;
+    private final StopRequest stop;
+    private final Function<Set<String>, GroupChanges> changeFactory;
+
     private final StatusBoard board;
     private final GroupSurvey survey;
     private String lastTrouble = "";
@@ -32,12 +41,24 @@ public final class GroupController {
     /// Whether the journal is known to have no open creation.
     private boolean resumed;
 
-    /// @param progress shows the steps of machines
-    public GroupController(ClusterContext context, Progress progress) {
-        this.context = context;
-        this.progress = progress;
-        this.board = new StatusBoard(context);
-        this.survey = new GroupSurvey(context, new Offers(context, board));
+    /// @param changeFactory given the ids of machines that their providers no longer have
+    public GroupController(
+            Path folder,
+            FolderRefresh refresh,
+            Apis apis,
+            Reporter out,
+            StopRequest stop,
+            Function<Set<String>, GroupChanges> changeFactory,
+            StatusBoard board,
+            GroupSurvey survey) {
+        this.folder = folder;
+        this.refresh = refresh;
+        this.apis = apis;
+        this.out = out;
+        this.stop = stop;
+        this.changeFactory = changeFactory;
+        this.board = board;
+        this.survey = survey;
     }
 
     /// What it would do at once. It calls no node dead or idle, since that takes time.
@@ -49,10 +70,10 @@ public final class GroupController {
     public void run(Exclusive lock) throws InterruptedException {
         Thread beat = Thread.ofVirtual().name("autoscale-status").start(board::beat);
         try {
-            while (Files.isDirectory(context.cluster().folder())) {
-                context.interrupts().check();
+            while (Files.isDirectory(folder)) {
+                stop.check();
                 long begun = System.nanoTime();
-                new AccessWiring(context).folderRefresh().run();
+                refresh.run();
                 if (!tryRound(lock)) {
                     Duration pause =
                             Duration.ofNanos(
@@ -60,8 +81,7 @@ public final class GroupController {
                                             (System.nanoTime() - begun) * REST,
                                             INTERVAL.toNanos(),
                                             GroupStatus.BEAT.toNanos()));
-                    Deadline.in(pause)
-                            .await(Duration.ofMillis(200), context.interrupts()::requested);
+                    Deadline.in(pause).await(Duration.ofMillis(200), stop::requested);
                 }
             }
         } finally {
@@ -76,7 +96,7 @@ public final class GroupController {
             return changed;
         } catch (BeltException e) { // no manager answers, or somebody else has the lock
             if (!e.code().id().equals(lastTrouble)) {
-                context.out().say("waiting: " + e.getMessage());
+                out.say("waiting: " + e.getMessage());
             }
             lastTrouble = e.code().id();
             return false;
@@ -91,7 +111,7 @@ public final class GroupController {
         return lock.get(() -> {
             Optional<Group> interrupted = findInterrupted();
             if (interrupted.isPresent()) {
-                var changes = new GroupChanges(context, progress, survey.vanished());
+                var changes = changeFactory.apply(survey.vanished());
                 board.begin(interrupted.get(), "continues to add machines");
                 attempt(
                         interrupted.get(),
@@ -112,9 +132,7 @@ public final class GroupController {
     private Optional<Group> findInterrupted() throws InterruptedException {
         List<Group> open =
                 board.read().groups().stream()
-                        .filter(
-                                new GroupChanges(context, progress, survey.vanished())
-                                        ::hasOpenCreations)
+                        .filter(changeFactory.apply(survey.vanished())::hasOpenCreations)
                         .toList();
         resumed = open.isEmpty();
         return open.stream().filter(group -> !board.blocks(group, GroupAction.ADD)).findFirst();
@@ -123,12 +141,7 @@ public final class GroupController {
     private GroupPlan look(boolean thorough) throws InterruptedException {
         GroupRules rules = board.read();
         GroupPlan plan =
-                GroupPlan.of(
-                        survey.look(
-                                new AccessWiring(context).apis().manager().client(),
-                                rules,
-                                board.status(),
-                                thorough));
+                GroupPlan.of(survey.look(apis.manager().client(), rules, board.status(), thorough));
         board.found(plan.held(), survey.futile(), survey.keptDead());
         board.forgetFailuresBut(plan.steps());
         return plan;
@@ -151,12 +164,11 @@ public final class GroupController {
                                 planned.reason())
                         : planned;
         board.begin(step);
-        var changes = new GroupChanges(context, progress, survey.vanished());
+        var changes = changeFactory.apply(survey.vanished());
         attempt(step.group(), step.kind(), changes, () -> changes.run(step));
     }
 
-    private void attempt(
-            Group group, GroupAction kind, GroupChanges changes, GroupChanges.Work work)
+    private void attempt(Group group, GroupAction kind, GroupChanges changes, Exclusive.Action work)
             throws InterruptedException {
         try {
             work.run();

@@ -13,15 +13,15 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,11 +38,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the {@link Situation}. It remembers since when nodes are down or not needed; a new controller counts from its start.
 /// Not thread-safe.
-final class GroupSurvey {
+public final class GroupSurvey {
     /// Nodes that fail together are not all noticed at once: the halt has this long to begin.
     private static final Duration SETTLING = Duration.ofSeconds(8);
 
-    private final ClusterContext context;
+    private final ClusterState cluster;
+    private final MachineListing listing;
+    private final InstantSource clock;
     private final Offers offers;
 
     /// By node id, or by the id of a machine that is no node.
@@ -66,8 +68,11 @@ final class GroupSurvey {
 
     private final Set<String> emptySeen = new HashSet<>();
 
-    GroupSurvey(ClusterContext context, Offers offers) {
-        this.context = context;
+    public GroupSurvey(
+            ClusterState cluster, MachineListing listing, InstantSource clock, Offers offers) {
+        this.cluster = cluster;
+        this.listing = listing;
+        this.clock = clock;
         this.offers = offers;
     }
 
@@ -94,9 +99,9 @@ final class GroupSurvey {
     /// @param thorough whether to ask everything anew, before a change
     Situation look(ClusterClient manager, GroupRules rules, GroupStatus status, boolean thorough)
             throws InterruptedException {
-        Instant now = context.environment().clock().instant();
+        Instant now = clock.instant();
         List<NodeSummary> all = manager.nodes().list();
-        Map<String, NodeSummary> nodes = MachineNodes.of(context.cluster(), all).byName();
+        Map<String, NodeSummary> nodes = MachineNodes.of(cluster, all).byName();
         keptDead = Set.copyOf(status.keptDead());
         List<NodeSummary> down =
                 nodes.values().stream()
@@ -245,7 +250,7 @@ final class GroupSurvey {
                                                         ? 6
                                                         : 120))
                         >= 0) {
-            machines = new WorkspaceWiring(context).listing().look(thorough);
+            machines = listing.look(thorough);
             listed = now;
             listedFor = states;
         }
@@ -283,7 +288,7 @@ final class GroupSurvey {
             if (serving.stream()
                     .anyMatch(room::isEmpty)) { // the scheduler knows an obstacle that is not
                 // computed here
-                Instant now = context.environment().clock().instant();
+                Instant now = clock.instant();
                 // one look may be older than the scheduler's answer to a node that has just come
                 if (!now.isBefore(
                         emptySince.computeIfAbsent(group.pattern(), _ -> now).plus(SETTLING))) {

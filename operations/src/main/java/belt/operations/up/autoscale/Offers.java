@@ -5,22 +5,25 @@ import belt.model.state.GroupAction;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.CreateRequest;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// What one machine of a group costs and has. Its provider is asked once an hour. Not thread-safe.
-final class Offers {
+public final class Offers {
     private static final Duration LIFE = Duration.ofHours(1);
 
-    private final ClusterContext context;
+    private final ClusterProviders providers;
+    private final GroupOrders orders;
+    private final InstantSource clock;
     private final StatusBoard board;
 
     /// By all that the file says of the group.
@@ -28,25 +31,30 @@ final class Offers {
 
     record Offer(Cost price, MachineSize size, Instant asked) {}
 
-    Offers(ClusterContext context, StatusBoard board) {
-        this.context = context;
+    public Offers(
+            ClusterProviders providers,
+            GroupOrders orders,
+            InstantSource clock,
+            StatusBoard board) {
+        this.providers = providers;
+        this.orders = orders;
+        this.clock = clock;
         this.board = board;
     }
 
     /// Empty if the provider has never answered.
     Optional<Offer> find(Group group) throws InterruptedException {
-        Instant now = context.environment().clock().instant();
+        Instant now = clock.instant();
         Offer last = known.get(group);
 
         if ((last == null || now.isAfter(last.asked().plus(LIFE)))
                 && !board.blocks(group, GroupAction.ADD)) {
             ClusterFile.Machines machines = group.machines();
             try (MachineProvider provider =
-                    context.providers().open(machines.provider(), machines.options())) {
+                    providers.open(machines.provider(), machines.options())) {
                 // a name that exists would cost nothing
                 CreateRequest one =
-                        GroupChanges.request(
-                                context, group, List.of(machines.names().getFirst() + "-0"));
+                        orders.request(group, List.of(machines.names().getFirst() + "-0"));
                 known.put(
                         group,
                         new Offer(

@@ -7,13 +7,15 @@ import belt.model.state.GroupAction;
 import belt.model.state.GroupDecision;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
-import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.applications.group.StoredGroups;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.Access;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +28,11 @@ import java.util.stream.Stream;
 
 /// The controller's reading and writing of the stored groups. What is new in the status is also a decision: a line of the log, and an
 /// event. A session that only plans writes nothing. The monitor guards the fields; two threads write.
-final class StatusBoard {
-    private final ClusterContext context;
+public final class StatusBoard {
+    private final Apis apis;
+    private final InstantSource clock;
+    private final Reporter out;
+    private final Access access;
     private GroupStatus status = GroupStatus.NONE;
     private GroupRules rules = GroupRules.NONE;
     private GroupPolicy policy = GroupPolicy.NONE;
@@ -35,12 +40,15 @@ final class StatusBoard {
     /// Changes that the cluster has not taken yet. A failure must not be forgotten because no manager answered.
     private final List<UnaryOperator<GroupStatus>> unwritten = new ArrayList<>();
 
-    StatusBoard(ClusterContext context) {
-        this.context = context;
+    public StatusBoard(Apis apis, InstantSource clock, Reporter out, Access access) {
+        this.apis = apis;
+        this.clock = clock;
+        this.out = out;
+        this.access = access;
     }
 
     private Instant now() {
-        return context.environment().clock().instant();
+        return clock.instant();
     }
 
     /// Reads status and rules.
@@ -193,7 +201,7 @@ final class StatusBoard {
                 try {
                     write();
                 } catch (BeltException e) {
-                    context.out().detail("the status was not written: " + e.getMessage());
+                    out.detail("the status was not written: " + e.getMessage());
                 }
                 // Readers judge the heartbeat by the wall clock, which jumps when a laptop wakes
                 // up.
@@ -207,16 +215,16 @@ final class StatusBoard {
 
     private void decide(UnaryOperator<GroupStatus> change, String group, String text)
             throws InterruptedException {
-        context.out().say(now().truncatedTo(ChronoUnit.SECONDS) + "  group " + group + ": " + text);
+        out.say(now().truncatedTo(ChronoUnit.SECONDS) + "  group " + group + ": " + text);
         change(change);
-        if (!context.planning()) {
+        if (access.writes()) {
             groups().publish(new GroupDecision(now(), group, text));
         }
     }
 
     private void change(UnaryOperator<GroupStatus> change) throws InterruptedException {
         status = change.apply(status);
-        if (!context.planning()) {
+        if (access.writes()) {
             unwritten.add(change);
             write();
         }
@@ -234,6 +242,6 @@ final class StatusBoard {
     }
 
     private StoredGroups groups() throws InterruptedException {
-        return StoredGroups.of(new AccessWiring(context).apis().manager().client());
+        return StoredGroups.of(apis.manager().client());
     }
 }

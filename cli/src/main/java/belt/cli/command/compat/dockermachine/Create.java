@@ -302,6 +302,9 @@ final class Create implements Command {
                                 .version(ANSWER);
                     }
                 });
+        if (call.has(bare)) {
+            return;
+        }
         call.out().line("Docker is up and running!");
         call.out()
                 .line(

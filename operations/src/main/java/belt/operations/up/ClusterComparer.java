@@ -1,0 +1,68 @@
+package belt.operations.up;
+
+import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes the complete plan of `belt up`: machines, services, firewalls, groups and stacks.
+public record ClusterComparer(
+        ClusterFile file,
+        ComposePart compose,
+        Apis apis,
+        StateReader reader,
+        FileSteps fileSteps,
+        FileRules firewalls,
+        GroupsPart groups,
+        RiskForecast risks) {
+    /// @param save whether the inventory may be updated: only under the lock
+    public Comparison compare(boolean save) throws InterruptedException {
+        return compare(reader.currentState(file, compose.runsHello(), save));
+    }
+
+    /// For a cluster that has no folder yet.
+    public Comparison compareNew() throws InterruptedException {
+        return compare(CurrentState.NOTHING);
+    }
+
+    private Comparison compare(CurrentState all) throws InterruptedException {
+        CurrentState current = compose.besides(all);
+        List<UpStep> steps = fileSteps.plan(file, current);
+        boolean whole = !UpPlanner.isOutOfSight(file, current);
+        List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
+        var every = new ArrayList<>(firewalls.around(steps, all));
+        if (whole) {
+            every.addAll(groups.steps(file, all));
+        }
+        return new Comparison(
+                current,
+                every,
+                stacks,
+                whole && compose.givesPorts(all),
+                waiting(compose.allServices(), all),
+                whole,
+                risks.of(current, steps, stacks));
+    }
+
+    private static List<PlannedChange> waiting(List<String> services, CurrentState currentState) {
+        var changes = new ArrayList<PlannedChange>();
+        for (String name : services) {
+            CurrentState.PresentService service = currentState.services().get(name);
+            if (service != null && service.running() < service.desired()) {
+                changes.add(
+                        PlannedChange.update(
+                                        "service",
+                                        name,
+                                        "wait: "
+                                                + service.running()
+                                                + " of "
+                                                + service.desired()
+                                                + " tasks run")
+                                .aligned());
+            }
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,136 @@
+package belt.operations.up;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.model.NodeSpec;
+import belt.model.Role;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.Managers;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.machines.node.ManagerSearch;
+import belt.operations.membership.member.Outage;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.workspace.state.ClusterState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Predicts what the steps of `up` put at risk.
+record RiskForecast(
+        ClusterState cluster,
+        Apis apis,
+        ManagerSearch search,
+        BiFunction<Managers, Set<String>, Outage> outages) {
+    UpRisks of(CurrentState currentState, List<UpStep> steps, List<StackPlan> stacks)
+            throws InterruptedException {
+        if (currentState.nodes().isEmpty()) {
+            return unseen(steps);
+        }
+        if (steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes)) {
+            return UpRisks.NONE;
+        }
+        ClusterClient client = apis.manager().client();
+        List<NodeSummary> nodes = client.nodes().list();
+        Forecast forecast = Forecast.of(client).reassigningClaims();
+        changeServices(forecast, steps, stacks);
+        changeNodes(forecast, steps, nodes);
+        return new UpRisks(forecast.result(), quorumLoss(steps, MachineNodes.of(cluster, nodes)));
+    }
+
+    /// No manager has answered: there is no cluster yet, or the machines to remove are its silent managers.
+    private UpRisks unseen(List<UpStep> steps) throws InterruptedException {
+        Set<String> removed =
+                only(UpStep.RemoveMachines.class, steps)
+                        .flatMap(step -> step.names().stream())
+                        .collect(Collectors.toSet());
+        if (removed.isEmpty()) {
+            return UpRisks.NONE;
+        }
+        Managers managers = search.all();
+        return new UpRisks(
+                outages.apply(managers, removed).ofRemoval(), managers.lossWithout(removed));
+    }
+
+    private static void changeServices(
+            Forecast forecast, List<UpStep> steps, List<StackPlan> stacks) {
+        only(UpStep.RemoveService.class, steps).forEach(step -> forecast.removeService(step.id()));
+        only(UpStep.UpdateService.class, steps)
+                .forEach(step ->
+                        forecast.changeService(
+                                step.id(),
+                                spec -> ServiceMarks.merged(spec, step.service()).spec()));
+        only(UpStep.OfClaims.class, steps).forEach(step -> step.plan().applyTo(forecast));
+        only(UpStep.CreateService.class, steps)
+                .forEach(step -> forecast.addService(step.service().wanted()));
+        stacks.forEach(stack -> stack.applyTo(forecast));
+    }
+
+    private static void changeNodes(
+            Forecast forecast, List<UpStep> steps, List<NodeSummary> nodes) {
+        Map<String, Map<String, String>> labels =
+                only(UpStep.SetLabels.class, steps)
+                        .collect(
+                                Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
+        Map<String, Boolean> roles =
+                only(UpStep.ChangeRole.class, steps)
+                        .collect(
+                                Collectors.toMap(
+                                        UpStep.ChangeRole::id, UpStep.ChangeRole::manager));
+        Set<String> removed =
+                only(UpStep.RemoveNode.class, steps)
+                        .map(UpStep.RemoveNode::id)
+                        .collect(Collectors.toSet());
+        for (UpStep.Join join : only(UpStep.Join.class, steps).toList()) {
+            join.names()
+                    .forEach(name ->
+                            forecast.join(
+                                    name, join.manager(), labels.getOrDefault(name, Map.of()), 0));
+        }
+        for (NodeSummary node : nodes) {
+            NodeSpec spec = node.spec();
+            if (labels.containsKey(node.hostname())) {
+                spec =
+                        spec.withLabels(
+                                AppliedNode.merge(spec.labels(), labels.get(node.hostname())));
+            }
+            if (roles.containsKey(node.id())) {
+                spec = spec.withRole(roles.get(node.id()) ? Role.MANAGER : Role.WORKER);
+            }
+            if (!spec.equals(node.spec())) {
+                forecast.change(node, spec);
+            }
+        }
+        forecast.remove(nodes.stream().filter(node -> removed.contains(node.id())).toList());
+    }
+
+    /// Steps that bring managers come first; then the leader, which refuses a demotion that costs the quorum, has the last word.
+    private static Optional<String> quorumLoss(List<UpStep> steps, MachineNodes nodes) {
+        var leaving = new HashSet<String>();
+        for (UpStep step : steps) {
+            switch (step) {
+                case UpStep.RemoveNode(var name, _, _) -> leaving.add(name);
+                case UpStep.ChangeRole(var name, _, var manager) when !manager -> leaving.add(name);
+                case UpStep.Join(_, var manager) when !manager -> {}
+                case UpStep.Join _,
+                        UpStep.ChangeRole _,
+                        UpStep.StartMachines _,
+                        UpStep.Repair _ -> {
+                    return Optional.empty();
+                }
+                default -> {}
+            }
+        }
+        return Managers.of(nodes).lossAfter(leaving);
+    }
+
+    private static <T> Stream<T> only(Class<T> kind, List<?> steps) {
+        return steps.stream().filter(kind::isInstance).map(kind::cast);
+    }
+}

@@ -1,0 +1,85 @@
+package belt.operations.up.autoscale;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.model.NodeSpec;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.member.NodeChanges;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.Group;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Finds and changes the nodes and machines of groups by name.
+public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes) {
+    private static final int MAX_REQUESTS = 8;
+
+    List<NodeSummary> nodes(List<String> names) throws InterruptedException {
+        Map<String, NodeSummary> all = apis.machineNodes(changes.list()).byName();
+        return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
+    }
+
+    List<Machine> machines(List<String> names) {
+        Set<String> wanted = Set.copyOf(names);
+        return cluster.inventory().machines().stream()
+                .filter(machine -> wanted.contains(machine.name()))
+                .toList();
+    }
+
+    void change(List<NodeSummary> nodes, UnaryOperator<NodeSpec> change)
+            throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        each(nodes, node -> manager.nodes().change(node.id(), change));
+    }
+
+    void label(Group group, List<String> names) throws InterruptedException {
+        change(
+                nodes(names),
+                spec ->
+                        spec.withLabels(
+                                AppliedNode.merge(spec.labels(), group.machines().labels())));
+    }
+
+    void removeNodes(List<String> names) throws InterruptedException {
+        each(nodes(names), changes::remove);
+    }
+
+    private interface NodeWork {
+        void on(NodeSummary node) throws InterruptedException;
+    }
+
+    /// Requests that arrive together share an entry of the log.
+    private static void each(List<NodeSummary> nodes, NodeWork work) throws InterruptedException {
+        List<Fanout.Job<Boolean>> jobs =
+                nodes.stream()
+                        .map(node ->
+                                new Fanout.Job<>(
+                                        node.hostname(),
+                                        () -> {
+                                            work.on(node);
+                                            return true;
+                                        }))
+                        .toList();
+        var failed = new AtomicBoolean();
+        for (Outcome<Boolean> outcome :
+                new Fanout(MAX_REQUESTS)
+                        .run(
+                                jobs,
+                                () -> !failed.get(),
+                                each ->
+                                        failed.compareAndSet(
+                                                false, each instanceof Outcome.Failed))) {
+            if (outcome instanceof Outcome.Failed<Boolean>(_, var problem)) {
+                throw problem;
+            }
+        }
+    }
+}

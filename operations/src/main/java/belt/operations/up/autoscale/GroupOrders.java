@@ -1,0 +1,92 @@
+package belt.operations.up.autoscale;
+
+import belt.core.BeltException;
+import belt.operations.Progress;
+import belt.operations.machines.machine.MachineCreator;
+import belt.operations.machines.machine.MachineOrder;
+import belt.operations.machines.machine.OperatorAddress;
+import belt.operations.membership.join.JoinFinish;
+import belt.operations.membership.join.JoinRole;
+import belt.operations.membership.join.JoinUserData;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.Group;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.MachineLabels;
+import belt.provider.Account;
+import belt.provider.Capability;
+import belt.provider.CreateRequest;
+import belt.provider.MachineProvider;
+import belt.provider.ProviderProblem;
+import belt.provider.ProviderType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Builds the orders for a group's machines, which join by themselves.
+public record GroupOrders(
+        ClusterProviders providers,
+        MachineCreator creator,
+        Supplier<JoinUserData> userData,
+        OperatorAddress address) {
+    /// Marks the controller's creations in the journal.
+    static final String COMMAND = "autoscale";
+
+    CreateRequest request(Group group, List<String> names) {
+        ClusterFile.Machines machines = group.machines();
+        var labels = new HashMap<>(machines.machineLabels());
+        labels.put(MachineLabels.AUTOSCALED, "true");
+        return creator.request(
+                machines.provider(),
+                new MachineCreator.MachineRequest(
+                        names,
+                        machines.size(),
+                        machines.region(),
+                        machines.image(),
+                        labels,
+                        machines.options()));
+    }
+
+    /// Opens the group's provider, and stores the options that later commands need to reach it.
+    MachineProvider open(Group group) {
+        ClusterFile.Machines machines = group.machines();
+        ProviderType type = providers.type(machines.provider());
+        if (type.can(Capability.TAGS)) {
+            providers.keepReach(type.name(), machines.options());
+        }
+        return providers.open(type.name(), machines.options(), Progress.NONE);
+    }
+
+    /// Orders as many of the names as the account's quota allows.
+    MachineOrder order(Group group, List<String> names, MachineProvider provider, JoinFinish join)
+            throws InterruptedException {
+        ProviderType type = providers.type(group.machines().provider());
+        Map<String, String> options = group.machines().options();
+        CreateRequest request = request(group, withinQuota(names, provider));
+        request = request.withSpec(request.spec().withUserData(providers.userData(type, options)));
+        request = request.withSpec(userData.get().of(request, type, options, JoinRole.WORKER));
+        return address.guarded(
+                type,
+                new MachineOrder(type.name(), request, options, COMMAND, join.details()),
+                true);
+    }
+
+    private static List<String> withinQuota(List<String> wanted, MachineProvider provider)
+            throws InterruptedException {
+        Account account = provider.check();
+        if (account.machineLimit() <= 0 || account.machines() < 0) {
+            return wanted;
+        }
+        if (account.machines() >= account.machineLimit()) {
+            throw new BeltException.Refused(
+                    ProviderProblem.QUOTA,
+                    "the account at "
+                            + provider.type().name()
+                            + " may have "
+                            + account.machineLimit()
+                            + " machines, and has them");
+        }
+        return wanted.subList(
+                0, Math.min(wanted.size(), account.machineLimit() - account.machines()));
+    }
+}

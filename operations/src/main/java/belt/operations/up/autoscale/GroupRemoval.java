@@ -1,0 +1,145 @@
+package belt.operations.up.autoscale;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.model.Availability;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.Room;
+import belt.operations.machines.machine.MachineRemover;
+import belt.operations.membership.member.Evacuation;
+import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.provider.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/// Removes workers of a group, unless they hold data. An interrupted removal stays marked on its nodes.
+///
+/// @param vanished the ids of the machines that their providers no longer have
+public record GroupRemoval(
+        Apis apis,
+        GroupMembers members,
+        Evacuation evacuation,
+        MachineRemover remover,
+        Set<String> vanished) {
+    private static final String DEAD = "dead";
+    private static final String IDLE = "idle";
+
+    /// At once: a request names them all.
+    private static final int MAX_DRAINED = 50;
+
+    void removeDead(List<String> names) throws InterruptedException {
+        remove(mark(names, DEAD));
+    }
+
+    void removeIdle(List<String> names) throws InterruptedException {
+        remove(mark(names, IDLE));
+    }
+
+    /// They get no further tasks, so that what is found on them afterwards is all.
+    private List<String> mark(List<String> names, String why) throws InterruptedException {
+        members.change(
+                members.nodes(names),
+                spec ->
+                        spec.withLabel(NodeLabels.RETIRING, why)
+                                .withAvailability(Availability.PAUSE));
+        return names;
+    }
+
+    /// The machine goes before the node's record, whose mark tells the next controller what is left to do.
+    void remove(List<String> names) throws InterruptedException {
+        List<NodeSummary> marked = members.nodes(names);
+        var going = new ArrayList<>(names);
+        // A machine whose node was removed since the decision cannot be asked.
+        Set<String> withNode =
+                marked.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        members.machines(names).stream()
+                .filter(machine ->
+                        !withNode.contains(machine.name()) && !vanished.contains(machine.id()))
+                .forEach(machine -> going.remove(machine.name()));
+        try {
+            List<NodeSummary> staying = empty(marked);
+            keep(staying);
+            staying.forEach(node -> going.remove(node.hostname()));
+        } catch (BeltException e) {
+            keep(marked);
+            throw e;
+        }
+        List<Outcome<Machine>> removed = remover.delete(members.machines(going));
+        removed.stream()
+                .filter(Outcome.Failed.class::isInstance)
+                .forEach(each -> going.remove(each.node()));
+        members.removeNodes(going);
+        OutcomeSummary.require(removed, "were not removed");
+    }
+
+    /// Moves the tasks away: those of one node at a time.
+    ///
+    /// @return those that must stay after all: they have come back, or have data, which a task may write as late as its shutdown
+    private List<NodeSummary> empty(List<NodeSummary> nodes) throws InterruptedException {
+        var room = new Room(apis.manager().client(), nodes);
+        List<NodeSummary> going = removable(nodes, room);
+        for (NodeSummary node : going) {
+            if (node.ready() && !room.isEmpty(node)) {
+                evacuation.drain(List.of(node));
+            }
+        }
+        // what global services run there gets its time to end
+        for (List<NodeSummary> some :
+                going.stream()
+                        .filter(node -> node.ready() && room.isEmpty(node) && !room.isUnused(node))
+                        .gather(Gatherers.windowFixed(MAX_DRAINED))
+                        .toList()) {
+            evacuation.drain(some);
+        }
+        Set<String> wereUp =
+                going.stream()
+                        .filter(NodeSummary::ready)
+                        .map(NodeSummary::id)
+                        .collect(Collectors.toSet());
+        // The last report of a node that failed during its drain may be out of date.
+        List<NodeSummary> drained =
+                members.nodes(going.stream().map(NodeSummary::hostname).toList()).stream()
+                        .filter(node -> node.ready() || !wereUp.contains(node.id()))
+                        .toList();
+        Set<String> confirmed =
+                removable(drained, new Room(apis.manager().client(), drained)).stream()
+                        .map(NodeSummary::id)
+                        .collect(Collectors.toSet());
+        return nodes.stream().filter(node -> !confirmed.contains(node.id())).toList();
+    }
+
+    /// Asks the nodes what they hold.
+    private List<NodeSummary> removable(List<NodeSummary> nodes, Room room)
+            throws InterruptedException {
+        Map<String, Machine> existing =
+                members.machines(nodes.stream().map(NodeSummary::hostname).toList()).stream()
+                        .filter(machine -> !vanished.contains(machine.id()))
+                        .collect(Collectors.toMap(Machine::name, machine -> machine));
+        room.read(nodes);
+        var guard = new DataGuard(apis.manager().client(), room);
+        guard.ask(nodes);
+        return nodes.stream()
+                .filter(node ->
+                        !node.ready()
+                                || !node.labels()
+                                        .getOrDefault(NodeLabels.RETIRING, "")
+                                        .equals(DEAD))
+                .filter(node -> guard.findReason(node, existing.get(node.hostname())).isEmpty())
+                .toList();
+    }
+
+    private void keep(List<NodeSummary> nodes) throws InterruptedException {
+        members.change(
+                nodes,
+                spec ->
+                        spec.withoutLabel(NodeLabels.RETIRING)
+                                .withoutLabel(NodeLabels.EVACUATED)
+                                .withAvailability(Availability.ACTIVE));
+    }
+}
