@@ -147,17 +147,17 @@ record BackupTask(
         for (RepositoryRequest.Fetch fetch : fetches) {
             String volume = fetch.snapshot().volume();
             log("fetching snapshot " + fetch.snapshot().shortId() + " of " + volume);
-            StagedCopy copy = host.volumes().stage(volume, fetch.identity(), fetch.labels());
+            StagedCopy copy = host.volumes().staging().stage(volume, fetch.identity(), fetch.labels());
             try {
                 new SnapshotDownload(restic)
                         .into(fetch.snapshot(), Path.of(copy.directory()), copy.freeBytes());
             } catch (IOException | InterruptedException e) {
-                host.volumes().discard(volume, fetch.identity());
+                host.volumes().staging().discard(volume, fetch.identity());
                 throw e;
             }
         }
         for (RepositoryRequest.Fetch fetch : fetches) {
-            host.volumes().seal(fetch.snapshot().volume(), fetch.identity());
+            host.volumes().staging().seal(fetch.snapshot().volume(), fetch.identity());
         }
     }
 }

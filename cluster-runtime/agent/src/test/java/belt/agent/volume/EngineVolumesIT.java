@@ -61,7 +61,8 @@ class EngineVolumesIT {
 
     private void stageSecond() throws Exception {
         Files.writeString(
-                Path.of(volumes.stage(name, second, Map.of()).directory(), "file"), "second");
+                Path.of(volumes.staging().stage(name, second, Map.of()).directory(), "file"),
+                "second");
     }
 
     private LocalVolume listed() throws InterruptedException {
@@ -85,15 +86,15 @@ class EngineVolumesIT {
                                 false,
                                 claimed,
                                 false));
-        volumes.age(claims, Set.of(), Duration.ofDays(days));
-        volumes.age(claims, Set.of(), Duration.ZERO);
+        volumes.expiry().age(claims, Set.of(), Duration.ofDays(days));
+        volumes.expiry().age(claims, Set.of(), Duration.ZERO);
     }
 
     @Test
     void activatesOnlyASealedCopyAndRetainsWhatItReplaces() throws Exception {
         stageSecond();
         assertThat(volumes.activate(name, second)).isFalse();
-        volumes.seal(name, second);
+        volumes.staging().seal(name, second);
         assertThat(volumes.activate(name, second)).isTrue();
         assertThat(volumes.activate(name, second)).isTrue();
         assertThat(volumes.activate(name, first)).isFalse();
@@ -106,15 +107,15 @@ class EngineVolumesIT {
 
     @Test
     void aRetainedCopySurvivesPruningAndReturnsUnderANewIdentity() throws Exception {
-        assertThatThrownBy(() -> volumes.retire(name, second))
+        assertThatThrownBy(() -> volumes.staging().retire(name, second))
                 .isInstanceOf(BeltException.Conflict.class);
-        volumes.retire(name, first);
+        volumes.staging().retire(name, first);
         assertThat(volumes.list().find(name)).isEmpty();
         docker.restart();
         docker.docker("volume", "prune", "-f");
         assertThat(volumes.list().retained()).contains(name);
-        volumes.restage(name, copies().getFirst().id(), second);
-        volumes.discard(name, second);
+        volumes.staging().restage(name, copies().getFirst().id(), second);
+        volumes.staging().discard(name, second);
         assertThat(volumes.activate(name, second)).isTrue();
         assertThat(data.resolve("file")).hasContent("first");
         assertThat(docker.engine.volumes().find(name).orElseThrow().labels())
@@ -126,8 +127,8 @@ class EngineVolumesIT {
     @ValueSource(booleans = {false, true})
     void anInterruptedActivationHasNoIdentityUntilItIsRepeated(boolean newFile) throws Exception {
         stageSecond();
-        volumes.seal(name, second);
-        volumes.retire(name, first);
+        volumes.staging().seal(name, second);
+        volumes.staging().retire(name, first);
         docker.engine.volumes().create(name, Map.of(), Map.of());
         new IdentityFile(newFile ? second : first, false).write(data);
         assertThat(listed().identity()).isNull();
@@ -142,7 +143,7 @@ class EngineVolumesIT {
     @Test
     void aMountedVolumeIsNotReplaced() throws Exception {
         stageSecond();
-        volumes.seal(name, second);
+        volumes.staging().seal(name, second);
         docker.docker(
                 "run",
                 "-d",
@@ -164,12 +165,12 @@ class EngineVolumesIT {
     @Test
     void aSecondCopyReplacesAnIncompleteOneButNotASealedOne() throws Exception {
         VolumeIdentity abandoned = first.nextCopy();
-        volumes.stage(name, abandoned, Map.of());
+        volumes.staging().stage(name, abandoned, Map.of());
         stageSecond();
-        assertThatThrownBy(() -> volumes.seal(name, abandoned))
+        assertThatThrownBy(() -> volumes.staging().seal(name, abandoned))
                 .hasMessageContaining("another move");
-        volumes.seal(name, second);
-        volumes.stage(name, first.nextCopy(), Map.of());
+        volumes.staging().seal(name, second);
+        volumes.staging().stage(name, first.nextCopy(), Map.of());
         pass(1, first);
         assertThat(copies()).extracting(copy -> copy.metadata().staged()).containsExactly(second);
         pass(365, second);
@@ -178,9 +179,9 @@ class EngineVolumesIT {
 
     @Test
     void aRetainedCopyExpiresAfterSevenDaysInWhichNoClaimNamesIt() throws Exception {
-        volumes.retire(name, first);
+        volumes.staging().retire(name, first);
         pass(365, first);
-        volumes.age(List.of(), Set.of(name), Duration.ofDays(365));
+        volumes.expiry().age(List.of(), Set.of(name), Duration.ofDays(365));
         pass(6, second);
         Path directory = Path.of(copies().getFirst().directory());
         assertThat(directory.resolve("file")).hasContent("first");
@@ -204,7 +205,7 @@ class EngineVolumesIT {
         assertThat(volumes.list().find("bound"))
                 .contains(new LocalVolume("bound", false, first, false));
         assertThat(volumes.list().find("memory")).isEmpty();
-        assertThatThrownBy(() -> volumes.stage("bound", second, Map.of()))
+        assertThatThrownBy(() -> volumes.staging().stage("bound", second, Map.of()))
                 .hasMessageContaining("options of its own");
         Files.delete(data.resolve("file")); // as if its disk were not mounted
         assertThat(volumes.list().find("bound").orElseThrow().identity()).isNull();
@@ -217,7 +218,7 @@ class EngineVolumesIT {
         String directory = docker.engine.volumes().dataRoot().resolve("volumes").toString();
         Command.of("mount", "--bind", directory, directory).output();
         try {
-            volumes.retire(name, first);
+            volumes.staging().retire(name, first);
         } finally {
             Command.of("umount", "--lazy", directory).output();
         }

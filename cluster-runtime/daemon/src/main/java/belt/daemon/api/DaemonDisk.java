@@ -30,23 +30,23 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     @Override
     public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException {
-        return require().stage(volume, identity, labels);
+        return require().staging().stage(volume, identity, labels);
     }
 
     @Override
     public void seal(String volume, VolumeIdentity identity) throws InterruptedException {
-        require().seal(volume, identity);
+        require().staging().seal(volume, identity);
     }
 
     @Override
     public void restage(String volume, String id, VolumeIdentity identity)
             throws InterruptedException {
-        require().restage(volume, id, identity);
+        require().staging().restage(volume, id, identity);
     }
 
     @Override
     public void discard(String volume, VolumeIdentity identity) throws InterruptedException {
-        require().discard(volume, identity);
+        require().staging().discard(volume, identity);
     }
 
     @Override
@@ -57,12 +57,12 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     @Override
     public void retire(String volume, @Nullable VolumeIdentity identity)
             throws InterruptedException {
-        require().retire(volume, identity);
+        require().staging().retire(volume, identity);
     }
 
     @Override
     public void remove(String volume, String id) throws InterruptedException {
-        require().remove(volume, id);
+        require().staging().remove(volume, id);
     }
 
     private EngineVolumes require() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The volumes on this node and their copies. The agent's `EngineVolumes` documents the operations.
+/// The volumes on this node and their copies. The agent's `VolumeStaging` documents the operations.
 public interface NodeDisk {
     NodeVolumes list() throws InterruptedException;
 
