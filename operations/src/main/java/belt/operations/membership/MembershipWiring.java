@@ -6,7 +6,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.data.volume.VolumeMover;
+import belt.operations.data.DataWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.node.NodeBundles;
@@ -185,9 +185,7 @@ public final class MembershipWiring {
                 nodeChanges(),
                 joiner(),
                 evacuation(),
-                new VolumeMover(
-                        ClusterContext.lazy(context, context.cluster()),
-                        () -> new StageProgress(progress)),
+                new DataWiring(context).mover(() -> new StageProgress(progress)),
                 context.out(),
                 progress);
     }

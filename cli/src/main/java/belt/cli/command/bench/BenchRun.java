@@ -12,9 +12,9 @@ import belt.core.FileFailure;
 import belt.core.json.Json;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.bench.BenchProblem;
 import belt.operations.diagnosis.bench.BenchResult;
-import belt.operations.diagnosis.bench.ClusterBench;
 import belt.operations.diagnosis.bench.Measure;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -69,7 +69,8 @@ final class BenchRun implements Command {
                     Apis apis = call.apis();
                     try (var _ = call.interrupts().during(call.again());
                             Progress progress = call.progress("bench")) {
-                        result = new ClusterBench(clusterContext, apis, progress).run(kill);
+                        result =
+                                new DiagnosisWiring(clusterContext).bench(apis, progress).run(kill);
                     }
                     if (call.find(save).isPresent()) {
                         write(call.io().path(call.find(save).get()), result);

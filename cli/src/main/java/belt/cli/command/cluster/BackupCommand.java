@@ -6,8 +6,8 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
+import belt.operations.data.DataWiring;
 import belt.operations.data.backup.BackupFile;
-import belt.operations.data.backup.ClusterBackup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
@@ -29,7 +29,9 @@ final class BackupCommand implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        var backup = new ClusterBackup(ClusterContext.of(call.invocation(), call.cluster()));
+        var backup =
+                new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                        .clusterBackup();
         Path file =
                 call.arguments().isEmpty()
                         ? backup.usualFile()

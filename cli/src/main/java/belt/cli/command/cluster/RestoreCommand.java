@@ -9,8 +9,8 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
+import belt.operations.data.DataWiring;
 import belt.operations.data.backup.BackupFile;
-import belt.operations.data.backup.ClusterBackup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -56,8 +56,8 @@ final class RestoreCommand implements Command {
                         + Words.count(saved.nodes(), "node")
                         + " and "
                         + Words.count(saved.services(), "service");
-        var backups = new ClusterBackup(context);
-        boolean originalRuns = backups.checkRestore(machine);
+        var backups = new DataWiring(context).clusterBackup();
+        boolean originalRuns = new DataWiring(context).restoreCheck().checkRestore(machine);
         boolean asTrial =
                 call.has(trial)
                         || originalRuns

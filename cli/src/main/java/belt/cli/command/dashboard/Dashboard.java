@@ -12,6 +12,7 @@ import belt.cli.term.FullScreen;
 import belt.client.ClusterOverview.Node;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.dashboard.BoardFeed;
 import belt.operations.diagnosis.why.Details;
@@ -50,7 +51,7 @@ final class Dashboard implements Command {
         if (call.find(web).isPresent()) {
             int port = WebDashboard.port(call.find(web).get());
             Apis apis = new AccessWiring(call.invocation().silent(), call.cluster()).watchingApis();
-            try (BoardFeed feed = BoardFeed.start(call.invocation());
+            try (BoardFeed feed = new DiagnosisWiring(call.invocation()).boardFeed();
                     WebDashboard server =
                             WebDashboard.start(
                                     feed::newerThan,
@@ -65,12 +66,12 @@ final class Dashboard implements Command {
         }
         boolean colours = Call.style(call.values(), call.io()).outColours();
         if (!call.io().terminals().out() || call.out().structured()) {
-            try (BoardFeed feed = BoardFeed.start(call.invocation())) {
+            try (BoardFeed feed = new DiagnosisWiring(call.invocation()).boardFeed()) {
                 print(call, feed.examinedBoard());
             }
             return Exit.DONE;
         }
-        try (BoardFeed feed = BoardFeed.start(call.invocation());
+        try (BoardFeed feed = new DiagnosisWiring(call.invocation()).boardFeed();
                 FullScreen screen = FullScreen.open(call.io())) {
             new TerminalDashboard(screen, feed, call.io().clock(), colours).run();
         }

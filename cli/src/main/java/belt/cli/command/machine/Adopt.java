@@ -13,8 +13,8 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ManagerLogin;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.access.ssh.AdminKeys;
+import belt.operations.data.DataWiring;
 import belt.operations.data.backup.BackupFile;
-import belt.operations.data.backup.ClusterBackup;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterSites;
@@ -98,7 +98,9 @@ final class Adopt implements Command {
         }
         if (call.argument(0).startsWith(BACKUP)) {
             Path file = call.io().environment().path(call.argument(0).substring(BACKUP.length()));
-            return rebuild(call, ClusterBackup.folderIn(call.invocation(), BackupFile.read(file)));
+            return rebuild(
+                    call,
+                    new DataWiring(call.invocation()).passphrase().folderIn(BackupFile.read(file)));
         }
         if (!call.argument(0).startsWith(TAG) || call.argument(0).length() == TAG.length()) {
             throw new BeltException.InvalidInput(

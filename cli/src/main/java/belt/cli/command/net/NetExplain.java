@@ -16,10 +16,10 @@ import belt.core.Nearest;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.Cause;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.diagnosis.doctor.Hop;
-import belt.operations.diagnosis.doctor.WayFinder;
 import belt.operations.diagnosis.doctor.WayFinder.Way;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.LinkedHashMap;
@@ -86,7 +86,7 @@ final class NetExplain implements Command {
                 clusterContext.cluster().inventory().machines().stream()
                         .map(machine -> machine.name())
                         .toList();
-        var finder = new WayFinder(clusterContext, apis);
+        var finder = new DiagnosisWiring(clusterContext).wayFinder(apis);
         if (!start.isEmpty() && !nodes.contains(start)) {
             return finder.fromService(service, client(client, start, nodes));
         }

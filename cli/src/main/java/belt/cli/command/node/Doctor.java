@@ -11,8 +11,8 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.Diagnosis;
-import belt.operations.diagnosis.doctor.Examination;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -54,7 +54,7 @@ final class Doctor implements Command {
                 .warnings(machines)
                 .forEach(call.out()::warn);
         Apis apis = new AccessWiring(clusterContext).watchingApis();
-        var examination = new Examination(clusterContext, apis);
+        var examination = new DiagnosisWiring(clusterContext).examination(apis);
         Diagnosis diagnosis = withTrial(call, apis, examination.runInTurn(machines));
         if (call.arguments().isEmpty() && diagnosis.healthy()) {
             warnOfOthers(call, apis, machines);

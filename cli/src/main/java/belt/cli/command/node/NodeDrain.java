@@ -16,8 +16,8 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ServiceProblem;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeMove;
-import belt.operations.data.volume.VolumeMover;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -81,9 +81,8 @@ final class NodeDrain implements Command {
                                 .run(
                                         Progress.NONE,
                                         _ -> {
-                                            new VolumeMover(
-                                                            clusterContext,
-                                                            () -> call.progress("node drain"))
+                                            new DataWiring(clusterContext)
+                                                    .mover(() -> call.progress("node drain"))
                                                     .run(moves);
                                             new MembershipWiring(clusterContext)
                                                     .evacuation()

@@ -15,6 +15,7 @@ import belt.core.NaturalOrder;
 import belt.core.Words;
 import belt.model.PortConfig;
 import belt.operations.access.api.NodeIndex;
+import belt.operations.applications.service.TaskName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ public final class TaskTable {
         var rows = new ArrayList<Row>();
         for (TaskSummary task : tasks) {
             String service = names.services().getOrDefault(task.serviceId(), task.serviceId());
-            String name = service + "." + (task.slot() > 0 ? task.slot() : task.nodeId());
+            String name = service + "." + TaskName.slotOf(task);
             rows.add(new Row(task, name, name, names.node(task.nodeId())));
         }
         rows.sort(

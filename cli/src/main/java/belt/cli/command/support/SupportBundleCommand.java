@@ -9,6 +9,7 @@ import belt.cli.command.Spec;
 import belt.cli.log.LogFile;
 import belt.cli.output.Result;
 import belt.operations.access.AccessWiring;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.support.SupportBundle;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
@@ -63,9 +64,8 @@ final class SupportBundleCommand implements Command {
                                             .toList()
                                     : new AccessWiring(call.invocation()).selection().of(asked);
                     var bundle =
-                            new SupportBundle(
-                                    clusterContext,
-                                    new AccessWiring(clusterContext).watchingApis());
+                            new DiagnosisWiring(clusterContext)
+                                    .supportBundle(new AccessWiring(clusterContext).watchingApis());
                     bundle.add(
                             "belt.txt",
                             "belt %s%njava %s%nprovider %s%n"

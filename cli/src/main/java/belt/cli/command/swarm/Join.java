@@ -8,7 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.access.AccessWiring;
-import belt.operations.diagnosis.doctor.JoinCheck;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -101,10 +101,8 @@ final class Join implements Command {
 
     private static void probe(ClusterContext clusterContext, List<Machine> joined)
             throws InterruptedException {
-        JoinCheck.start(
-                        clusterContext,
-                        new AccessWiring(clusterContext).apis(),
-                        joined.stream().map(Machine::name).toList())
+        new DiagnosisWiring(clusterContext)
+                .joinCheck(joined.stream().map(Machine::name).toList())
                 .report();
     }
 

@@ -12,6 +12,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.up.ComposePart;
@@ -119,7 +120,7 @@ final class Up implements Command {
         if (applied.file().rules().service()) {
             services.addFirst(GroupLabels.SERVICE);
         }
-        JoinCheck paths = JoinCheck.start(context, apis, applied.joined());
+        JoinCheck paths = new DiagnosisWiring(context).joinCheck(applied.joined());
         try (Progress progress = call.progress("up")) {
             new ApplicationsWiring(context)
                     .convergence()

@@ -12,12 +12,11 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
-import belt.operations.data.volume.VolumeHandover;
 import belt.operations.data.volume.VolumeMove;
-import belt.operations.data.volume.VolumeMover;
 import belt.operations.data.volume.VolumeRevert;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -100,7 +99,8 @@ final class MoveCommand implements Command {
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new VolumeMover(context(call), () -> call.progress("volume move"))
+                        new DataWiring(context(call))
+                                .mover(() -> call.progress("volume move"))
                                 .run(moves);
                     }
                     printMoved(call, group);
@@ -130,7 +130,8 @@ final class MoveCommand implements Command {
             Call call, List<ClaimedVolume> group, NodeSummary node) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         boolean identities =
-                node.ready() && new VolumeHandover(context(call), group, node).supportsIdentities();
+                node.ready()
+                        && new DataWiring(context(call)).handover(group, node).supportsIdentities();
         var unsettled = new ArrayList<ClaimedVolume>();
         for (ClaimedVolume volume : group) {
             ClaimSummary claim = volume.claim();
@@ -179,7 +180,7 @@ final class MoveCommand implements Command {
                         new WorkspaceWiring(call.invocation()).risks().accept(risk, Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new VolumeMover(context(call)).claim(volumes, node);
+                        new DataWiring(context(call)).mover().claim(volumes, node);
                     }
                     printMoved(call, volumes);
                 });
@@ -189,7 +190,10 @@ final class MoveCommand implements Command {
             throws InterruptedException {
         VolumeRevert revert =
                 VolumeRevert.plan(
-                        group, node, call.get(retained), RetainedCopy.list(context(call)));
+                        group,
+                        node,
+                        call.get(retained),
+                        new DataWiring(context(call)).retainedCopies().list());
         return Execution.of(
                         call,
                         revert.copies(),
@@ -217,7 +221,7 @@ final class MoveCommand implements Command {
                                         Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        revert.run(context(call));
+                        new DataWiring(context(call)).retainedCopies().revert(revert);
                     }
                     printMoved(call, revert.volumes());
                 });

@@ -10,11 +10,11 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
 import belt.operations.data.volume.VolumeProblem;
-import belt.operations.data.volume.VolumeRestore;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
@@ -61,7 +61,8 @@ final class RestoreCommand implements Command {
                         ? NodeNames.require(call, manager, call.argument(1))
                         : presentNode(manager, job.volume());
         var restore =
-                new VolumeRestore(ClusterContext.of(call.invocation(), call.cluster()), job, node);
+                new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                        .restore(job, node);
         List<PlannedChange> plan =
                 Stream.concat(Stream.of(job.volume()), restore.affected().stream())
                         .distinct()

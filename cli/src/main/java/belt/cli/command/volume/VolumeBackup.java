@@ -10,8 +10,8 @@ import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.JobStart;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
-import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.workspace.plan.PlannedChange;
 
@@ -47,9 +47,8 @@ final class VolumeBackup implements Command {
                                 "snapshot", volume.name(), "by a run of " + job.name()))
                 .run(() -> {
                     if (call.has(newRepository)) {
-                        new BackupRepository(
-                                        call.invocation(),
-                                        apis,
+                        new DataWiring(call.invocation())
+                                .repository(
                                         backup,
                                         apis.manager()
                                                 .client()

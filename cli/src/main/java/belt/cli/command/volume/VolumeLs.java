@@ -11,10 +11,10 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
-import belt.operations.data.volume.RetainedCopy;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,8 +43,9 @@ final class VolumeLs implements Command {
             call.out()
                     .list(
                             RetainedTable.view(),
-                            RetainedCopy.list(
-                                    ClusterContext.of(call.invocation(), call.cluster())));
+                            new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                                    .retainedCopies()
+                                    .list());
             showOutdated(call, manager, manager.volumes().reported());
             return Exit.DONE;
         }

@@ -10,6 +10,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeProblem;
@@ -88,7 +89,9 @@ final class VolumeRm implements Command {
 
     private static int removeCopies(Call call) throws InterruptedException {
         List<RetainedCopy> all =
-                RetainedCopy.list(ClusterContext.of(call.invocation(), call.cluster()));
+                new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                        .retainedCopies()
+                        .list();
         List<RetainedCopy> copies =
                 call.arguments().stream()
                         .flatMap(word -> select(all, word).stream())

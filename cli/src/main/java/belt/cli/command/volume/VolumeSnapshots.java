@@ -12,6 +12,7 @@ import belt.client.NodeSummary;
 import belt.core.ByteSize;
 import belt.model.backup.VolumeSnapshot;
 import belt.operations.access.api.Apis;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.SnapshotChoice;
@@ -58,7 +59,8 @@ final class VolumeSnapshots implements Command {
                     try (var _ = call.interrupts().during(call.again())) {
                         SnapshotChoice snapshots =
                                 SnapshotChoice.of(
-                                        new BackupRepository(call.invocation(), apis, job, node)
+                                        new DataWiring(call.invocation())
+                                                .repository(job, node)
                                                 .list(""),
                                         job.volume(),
                                         claim);

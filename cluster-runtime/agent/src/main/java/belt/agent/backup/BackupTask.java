@@ -147,7 +147,8 @@ record BackupTask(
         for (RepositoryRequest.Fetch fetch : fetches) {
             String volume = fetch.snapshot().volume();
             log("fetching snapshot " + fetch.snapshot().shortId() + " of " + volume);
-            StagedCopy copy = host.volumes().staging().stage(volume, fetch.identity(), fetch.labels());
+            StagedCopy copy =
+                    host.volumes().staging().stage(volume, fetch.identity(), fetch.labels());
             try {
                 new SnapshotDownload(restic)
                         .into(fetch.snapshot(), Path.of(copy.directory()), copy.freeBytes());

@@ -339,7 +339,7 @@ public final class Convergence {
                         .collect(Collectors.toSet());
         var bySlot = new HashMap<String, TaskSummary>();
         for (TaskSummary task : sample.tasks()) {
-            String slot = task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
+            String slot = TaskName.slotOf(task);
             bySlot.merge(slot, task, Convergence::present);
         }
         List<TaskSummary> running =

@@ -84,7 +84,7 @@ public final class StallDetector {
 
     /// A replicated service's slot, or a global one's node.
     private static String place(TaskSummary task) {
-        return task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
+        return TaskName.slotOf(task);
     }
 
     private Optional<Stall> stall(

@@ -2,20 +2,25 @@ package belt.operations.data.backup;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.workspace.credential.SecretSource;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.state.StateProblem;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The passphrase of a backup: from where `BELT_BACKUP_PASSPHRASE` says, else typed on the terminal.
-final class BackupPassphrase {
+public final class BackupPassphrase {
     private static final String VARIABLE = "BELT_BACKUP_PASSPHRASE";
     private static final int MIN_LENGTH = 8;
 
-    private final Invocation invocation;
+    private final Environment environment;
+    private final Prompt prompt;
 
-    BackupPassphrase(Invocation invocation) {
-        this.invocation = invocation;
+    public BackupPassphrase(Environment environment, Prompt prompt) {
+        this.environment = environment;
+        this.prompt = prompt;
     }
 
     /// For a new backup; typed twice.
@@ -24,7 +29,7 @@ final class BackupPassphrase {
                 find(
                         "Passphrase for the backup, at least " + MIN_LENGTH + " characters:",
                         BackupPassphrase::longEnough);
-        if (invocation.environment().variable(VARIABLE).isEmpty()) {
+        if (environment.variable(VARIABLE).isEmpty()) {
             find("The same passphrase again:", chosen::equals);
         }
         return chosen;
@@ -37,17 +42,15 @@ final class BackupPassphrase {
 
     /// The one of an existing backup; empty if the operator would have to type it.
     Optional<Secret> known(BackupFile backup) throws InterruptedException {
-        return invocation.environment().variable(VARIABLE).isPresent()
+        return environment.variable(VARIABLE).isPresent()
                 ? Optional.of(of(backup))
                 : Optional.empty();
     }
 
     private Secret find(String question, Predicate<Secret> right) throws InterruptedException {
-        Optional<String> source = invocation.environment().variable(VARIABLE);
+        Optional<String> source = environment.variable(VARIABLE);
         if (source.isPresent()) {
-            Secret given =
-                    SecretSource.parse(VARIABLE, source.get())
-                            .fetch(invocation.environment(), VARIABLE);
+            Secret given = SecretSource.parse(VARIABLE, source.get()).fetch(environment, VARIABLE);
             if (!right.test(given)) {
                 String named = "the passphrase that " + VARIABLE + " names is ";
                 throw longEnough(given)
@@ -62,9 +65,7 @@ final class BackupPassphrase {
             return given;
         }
         try {
-            return invocation
-                    .prompt()
-                    .secret(question, right)
+            return prompt.secret(question, right)
                     .orElseThrow(() -> refused("the right passphrase was not typed"));
         } catch (BeltException.Refused e) {
             throw e.code() == BackupProblem.PASSPHRASE
@@ -82,5 +83,19 @@ final class BackupPassphrase {
 
     private static BeltException refused(String why) {
         return new BeltException.Refused(BackupProblem.PASSPHRASE, why);
+    }
+
+    /// The operators' folder in a backup.
+    ///
+    /// @throws BeltException.NotFound if it has none
+    public MirroredFolder folderIn(BackupFile backup) throws InterruptedException {
+        return backup.folder(of(backup))
+                .map(MirroredFolder::unpack)
+                .orElseThrow(() ->
+                        new BeltException.NotFound(
+                                StateProblem.NO_MIRROR,
+                                "the backup of "
+                                        + backup.summary().made()
+                                        + " has no copy of the folder: belt 0.1 wrote it"));
     }
 }

@@ -16,11 +16,12 @@ import belt.model.NodeState;
 import belt.model.TaskState;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,13 +34,21 @@ import java.util.Optional;
 public final class BackupRepository {
     private static final Duration LEFTOVER_AGE = Duration.ofHours(1);
 
-    private final Invocation invocation;
     private final Apis apis;
+    private final Polling polling;
+    private final InstantSource clock;
+    private final Reporter out;
     private final BackupJob job;
     private final NodeSummary node;
 
     /// @throws BeltException.Refused if the node cannot run such a job
-    public BackupRepository(Invocation invocation, Apis apis, BackupJob job, NodeSummary node) {
+    public BackupRepository(
+            Apis apis,
+            Polling polling,
+            InstantSource clock,
+            Reporter out,
+            BackupJob job,
+            NodeSummary node) {
         if (!node.knowsVolumes()) {
             throw tooOld(node);
         }
@@ -54,8 +63,11 @@ public final class BackupRepository {
                                     + node.availabilityText())
                     .withRemedy("belt node ls");
         }
-        this.invocation = invocation;
         this.apis = apis;
+        this.polling = polling;
+        this.clock = clock;
+        this.out = out;
+
         this.job = job;
         this.node = node;
     }
@@ -126,18 +138,15 @@ public final class BackupRepository {
                                         .withCommand(List.of("false"))
                                         .json());
         try {
-            new AccessWiring(invocation)
-                    .polling()
-                    .require(
-                            "job " + name + " has ended",
-                            CoreProblem.DEADLINE,
-                            () -> {
-                                if (manager().nodes().require(node.id()).state()
-                                        == NodeState.DOWN) {
-                                    throw failure("the node is down");
-                                }
-                                return findEnded(id).isPresent();
-                            });
+            polling.require(
+                    "job " + name + " has ended",
+                    CoreProblem.DEADLINE,
+                    () -> {
+                        if (manager().nodes().require(node.id()).state() == NodeState.DOWN) {
+                            throw failure("the node is down");
+                        }
+                        return findEnded(id).isPresent();
+                    });
             TaskSummary task =
                     findEnded(id).orElseThrow(() -> failure("job " + name + " was removed"));
             if (task.state() != TaskState.COMPLETE) {
@@ -176,7 +185,7 @@ public final class BackupRepository {
 
     /// Removes the jobs of commands that were killed.
     private void removeLeftovers() throws InterruptedException {
-        Instant limit = invocation.environment().clock().instant().minus(LEFTOVER_AGE);
+        Instant limit = clock.instant().minus(LEFTOVER_AGE);
         for (ServiceSummary service : manager().services().list()) {
             if (service.labels().containsKey(RepositoryRequest.LABEL)
                     && Instant.parse(service.document().text("CreatedAt")).isBefore(limit)
@@ -192,7 +201,7 @@ public final class BackupRepository {
         try {
             manager().services().remove(service);
         } catch (BeltException e) {
-            invocation.out().warn("job " + service + " was not removed: " + e.getMessage());
+            out.warn("job " + service + " was not removed: " + e.getMessage());
         }
     }
 

@@ -8,9 +8,9 @@ import belt.core.CoreProblem;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.model.VolumeIdentity;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,16 +28,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class ClaimHold implements AutoCloseable {
     private static final Duration RENEWAL = Duration.ofSeconds(10);
 
-    private final Invocation invocation;
     private final Apis apis;
+    private final Polling polling;
+    private final Reporter out;
     private final List<ClaimedVolume> volumes;
     private final Map<String, Long> versions = new HashMap<>();
     private final Set<String> held = new HashSet<>();
     private final CountDownLatch over = new CountDownLatch(1);
 
-    ClaimHold(Invocation invocation, Apis apis, List<ClaimedVolume> volumes) {
-        this.invocation = invocation;
+    ClaimHold(Apis apis, Polling polling, Reporter out, List<ClaimedVolume> volumes) {
         this.apis = apis;
+        this.polling = polling;
+        this.out = out;
+
         this.volumes = volumes;
         volumes.forEach(each -> versions.put(each.name(), each.claim().version()));
     }
@@ -67,7 +70,7 @@ final class ClaimHold implements AutoCloseable {
                 try {
                     renew();
                 } catch (BeltException e) {
-                    invocation.out().detail(String.valueOf(e.getMessage()));
+                    out.detail(String.valueOf(e.getMessage()));
                 }
             }
         } catch (InterruptedException _) {
@@ -113,34 +116,32 @@ final class ClaimHold implements AutoCloseable {
                                         !copies.containsKey(each.name())))
                         .toList();
         var sent = new AtomicBoolean();
-        new AccessWiring(invocation)
-                .polling()
-                .require(
-                        "the new claims are stored",
-                        CoreProblem.DEADLINE,
-                        () -> {
-                            ClusterClient manager = apis.manager().client();
-                            boolean repeated = sent.getAndSet(true);
-                            try {
-                                write(manager, changes);
-                            } catch (BeltException.Conflict e) {
-                                if (!repeated) {
-                                    throw e;
-                                }
-                                List<ClaimSummary> stored = manager.volumes().claims();
-                                List<ClaimChange> rest =
-                                        changes.stream()
-                                                .filter(change ->
-                                                        stored.stream()
-                                                                .noneMatch(claim ->
-                                                                        isResult(claim, change)))
-                                                .toList();
-                                if (!rest.isEmpty()) {
-                                    write(manager, rest);
-                                }
-                            }
-                            return true;
-                        });
+        polling.require(
+                "the new claims are stored",
+                CoreProblem.DEADLINE,
+                () -> {
+                    ClusterClient manager = apis.manager().client();
+                    boolean repeated = sent.getAndSet(true);
+                    try {
+                        write(manager, changes);
+                    } catch (BeltException.Conflict e) {
+                        if (!repeated) {
+                            throw e;
+                        }
+                        List<ClaimSummary> stored = manager.volumes().claims();
+                        List<ClaimChange> rest =
+                                changes.stream()
+                                        .filter(change ->
+                                                stored.stream()
+                                                        .noneMatch(
+                                                                claim -> isResult(claim, change)))
+                                        .toList();
+                        if (!rest.isEmpty()) {
+                            write(manager, rest);
+                        }
+                    }
+                    return true;
+                });
         held.clear();
         over.countDown();
     }
@@ -214,7 +215,7 @@ final class ClaimHold implements AutoCloseable {
         try {
             mark(volumes.stream().filter(each -> held.contains(each.name())).toList(), false);
         } catch (BeltException e) {
-            invocation.out().warn("the tasks start again within a minute: " + e.getMessage());
+            out.warn("the tasks start again within a minute: " + e.getMessage());
         } catch (InterruptedException _) {
             interrupted = true;
         } finally {

@@ -4,15 +4,16 @@ import belt.client.ClaimSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ByteSize;
+import belt.core.StopRequest;
 import belt.model.LocalVolume;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.WorkspaceWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 
 /// One move of the volumes that have to stay together. The source is only read until the target's copies are verified, on disk and
 /// claimed. An instance runs once.
-final class GroupMove {
+public final class GroupMove {
     /// A volume that exists on the source.
     ///
     /// @param directory on the source
@@ -39,30 +40,43 @@ final class GroupMove {
     /// Stays free on the target, for the activation and for its other writers.
     private static final long RESERVE_BYTES = 64 << 20;
 
-    private final ClusterContext context;
     private final Apis apis;
+    private final VolumeHandover handover;
+    private final Prompt prompt;
+    private final Risks risks;
+    private final Reporter out;
+    private final StopRequest stop;
     private final List<ClaimedVolume> group;
     private final MoveNode source;
     private final MoveNode target;
     private final Supplier<Progress> display;
-    private final VolumeHandover handover;
+
     private final List<Part> parts = new ArrayList<>();
     private final List<VolumeTransfer> transfers = new ArrayList<>();
     private final Map<String, VolumeIdentity> sourceIdentities = new HashMap<>();
 
-    GroupMove(
-            ClusterContext context,
+    public GroupMove(
+            Apis apis,
+            VolumeHandover handover,
+            Prompt prompt,
+            Risks risks,
+            Reporter out,
+            StopRequest stop,
             List<ClaimedVolume> group,
             MoveNode source,
             MoveNode target,
             Supplier<Progress> display) {
-        this.context = context;
-        this.apis = new AccessWiring(context).apis();
+        this.apis = apis;
+        this.handover = handover;
+        this.prompt = prompt;
+        this.risks = risks;
+        this.out = out;
+        this.stop = stop;
+
         this.group = group;
         this.source = source;
         this.target = target;
         this.display = display;
-        this.handover = new VolumeHandover(context, group, target.node());
     }
 
     void run() throws InterruptedException {
@@ -98,21 +112,18 @@ final class GroupMove {
         Optional<VolumeSummary> other = target.findVolume(name);
         target.requireUnused(name);
         if (other.isPresent()
-                && !context.prompt().accepts(Risk.DATA_LOSS)
+                && !prompt.accepts(Risk.DATA_LOSS)
                 && target.hasFiles(other.get().mountpoint())
                 && (original.isEmpty() || !isEarlierCopy(volume))) {
-            new WorkspaceWiring(context)
-                    .risks()
-                    .accept(
-                            target.name()
-                                    + " has a volume "
-                                    + name
-                                    + " with other data, which "
-                                    + (original.isEmpty()
-                                            ? "its tasks would use"
-                                            : "is replaced, and deleted after "
-                                                    + RetainedCopy.RETENTION),
-                            Risk.DATA_LOSS);
+            risks.accept(
+                    target.name()
+                            + " has a volume "
+                            + name
+                            + " with other data, which "
+                            + (original.isEmpty()
+                                    ? "its tasks would use"
+                                    : "is replaced, and deleted after " + RetainedCopy.RETENTION),
+                    Risk.DATA_LOSS);
         }
         if (original.isPresent()) { // otherwise no task has created it yet
             String directory = original.get().mountpoint();
@@ -152,11 +163,7 @@ final class GroupMove {
             StagedCopy staged = part.atTarget().stage(part.identity());
             transfers.add(
                     new VolumeTransfer(
-                            part.volume(),
-                            link,
-                            transfers.size(),
-                            staged.directory(),
-                            context.interrupts()));
+                            part.volume(), link, transfers.size(), staged.directory(), stop));
             freeBytes = staged.freeBytes();
         }
         if (!parts.isEmpty()) {
@@ -186,14 +193,7 @@ final class GroupMove {
     }
 
     private void precopy() throws InterruptedException {
-        context.out()
-                .say(
-                        "copying volume "
-                                + names()
-                                + " from "
-                                + source.name()
-                                + " to "
-                                + target.name());
+        out.say("copying volume " + names() + " from " + source.name() + " to " + target.name());
         try (Progress progress = display.get()) {
             for (VolumeTransfer transfer : transfers) {
                 transfer.precopy(parts.get(transfer.index()).size(), progress);
@@ -278,7 +278,7 @@ final class GroupMove {
             try {
                 part.atTarget().discard(part.identity());
             } catch (BeltException e) {
-                context.out().detail(String.valueOf(e.getMessage())); // the node expires it
+                out.detail(String.valueOf(e.getMessage())); // the node expires it
             }
         }
     }
@@ -295,21 +295,25 @@ final class GroupMove {
             source.requireUnused(part.volume());
             part.atSource().retire(sourceIdentities.get(part.volume()));
             if (part.atSource() instanceof NodeCopies.Managed) {
-                context.out().say(RetainedCopy.notice(part.volume(), source.name()));
+                out.say(RetainedCopy.notice(part.volume(), source.name()));
             }
         } catch (BeltException e) {
-            context.out()
-                    .warn(
-                            "the old volume "
-                                    + part.volume()
-                                    + " stays on "
-                                    + source.name()
-                                    + ": "
-                                    + e.getMessage());
+            out.warn(
+                    "the old volume "
+                            + part.volume()
+                            + " stays on "
+                            + source.name()
+                            + ": "
+                            + e.getMessage());
         }
     }
 
     private String names() {
         return String.join(", ", group.stream().map(ClaimedVolume::name).toList());
+    }
+
+    /// Creates a move between two connected nodes.
+    public interface Factory {
+        GroupMove create(List<ClaimedVolume> group, MoveNode source, MoveNode target);
     }
 }

@@ -6,17 +6,19 @@ import belt.core.codec.RecordCodec;
 import belt.model.CopyMetadata;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provision.ssh.SshSession;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Manages copies over SSH, on a node whose beltd predates them. beltd lists and expires them once it is upgraded.
 record LegacyCopies(
-        Invocation invocation,
+        Reporter out,
+        InstantSource clock,
         SshSession session,
         ClusterClient engine,
         String volume,
@@ -49,13 +51,11 @@ record LegacyCopies(
     }
 
     private void sayRetained(String directory) {
-        invocation
-                .out()
-                .say(
-                        session.target().node()
-                                + " keeps its previous data in "
-                                + directory
-                                + ", and lists it once it is upgraded");
+        out.say(
+                session.target().node()
+                        + " keeps its previous data in "
+                        + directory
+                        + ", and lists it once it is upgraded");
     }
 
     private List<String> run(String action, CopyMetadata.State state, String id)
@@ -68,7 +68,7 @@ record LegacyCopies(
                                         volume,
                                         labels,
                                         state,
-                                        invocation.environment().clock().instant(),
+                                        clock.instant(),
                                         null,
                                         null,
                                         Duration.ZERO));

@@ -9,28 +9,30 @@ import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.model.VolumeIdentity;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.applications.ApplicationsWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.applications.service.Convergence;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import belt.provision.ssh.SshSession;
 import java.util.List;
 import java.util.Map;
 
 /// Restores one volume while the target or a manager runs a version without volume identities. An outage must not force an upgrade.
-record LegacyRestore(
-        ClusterContext context, BackupJob job, ClaimedVolume volume, NodeSummary target) {
-    void run(String snapshot) throws InterruptedException {
-        Machine machine = new AccessWiring(context).apis().requireMachine(target);
-        var handover = new VolumeHandover(context, List.of(volume), target);
+public record LegacyRestore(
+        Apis apis,
+        ClusterSsh ssh,
+        Convergence convergence,
+        VolumeHandover.Factory handovers,
+        MoveNode.Factory moveNodes,
+        Reporter out) {
+    void run(BackupJob job, ClaimedVolume volume, NodeSummary target, String snapshot)
+            throws InterruptedException {
+        Machine machine = apis.requireMachine(target);
+        var handover = handovers.create(List.of(volume), target);
         try (SshSession session =
-                new AccessWiring(context)
-                        .ssh()
-                        .client(List.of(machine))
-                        .connect(ClusterSsh.target(machine))) {
-            var node = new MoveNode(context, target, machine, session);
+                ssh.client(List.of(machine)).connect(ClusterSsh.target(machine))) {
+            var node = moveNodes.create(target, machine, session);
             NodeCopies copies =
                     node.copies(
                             volume.name(),
@@ -39,7 +41,7 @@ record LegacyRestore(
                                     .orElseGet(job::stackLabels));
             var identity = VolumeIdentity.create();
             try {
-                fetch(snapshot, copies.stage(identity).directory());
+                fetch(job, volume, target, snapshot, copies.stage(identity).directory());
                 copies.seal(identity);
             } catch (BeltException e) {
                 copies.discard(identity);
@@ -56,16 +58,21 @@ record LegacyRestore(
     }
 
     /// Uses a job, because only the cluster has the repository's password.
-    private void fetch(String snapshot, String directory) throws InterruptedException {
-        context.out()
-                .say(
-                        "fetching the snapshot "
-                                + snapshot
-                                + " of "
-                                + volume.name()
-                                + " to "
-                                + target.hostname());
-        Apis apis = new AccessWiring(context).apis();
+    private void fetch(
+            BackupJob job,
+            ClaimedVolume volume,
+            NodeSummary target,
+            String snapshot,
+            String directory)
+            throws InterruptedException {
+        out.say(
+                "fetching the snapshot "
+                        + snapshot
+                        + " of "
+                        + volume.name()
+                        + " to "
+                        + target.hostname());
+
         ClusterClient manager = apis.manager().client();
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
@@ -82,9 +89,9 @@ record LegacyRestore(
                                                         snapshot, directory))
                                         .json());
         try {
-            new ApplicationsWiring(context).convergence().awaitRun(name);
+            convergence.awaitRun(name);
             for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(id)))) {
-                BackupRepository.log(manager, task).forEach(context.out()::say);
+                BackupRepository.log(manager, task).forEach(out::say);
             }
         } catch (BeltException.OperationFailed e) {
             throw new BeltException.OperationFailed(

@@ -7,25 +7,33 @@ import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.core.shell.PackageScripts;
 import belt.model.LocalVolume;
-import belt.operations.access.AccessWiring;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.access.api.Apis;
+import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The source or the target of a move.
-record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSession session) {
+public record MoveNode(
+        Apis apis,
+        VolumeUsers users,
+        Reporter out,
+        InstantSource clock,
+        NodeSummary node,
+        Machine machine,
+        SshSession session) {
     String name() {
         return machine.name();
     }
 
     ClusterClient api() {
-        return new AccessWiring(context).apis().of(machine);
+        return apis.of(machine);
     }
 
     /// The volume as the engine describes it.
@@ -78,14 +86,14 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     }
 
     void requireUnused(String volume) {
-        new VolumeUsers(context, new AccessWiring(context).apis()).requireNone(machine, volume);
+        users.requireNone(machine, volume);
     }
 
     NodeCopies copies(String volume, Map<String, String> labels) {
         ClusterClient changes = api();
         return api().disk().volumes().isPresent()
                 ? new NodeCopies.Managed(changes.disk(), volume, labels)
-                : new LegacyCopies(context, session, changes, volume, labels);
+                : new LegacyCopies(out, clock, session, changes, volume, labels);
     }
 
     void installRsync() throws InterruptedException {
@@ -101,7 +109,7 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
                                     + ", which has no known package manager")
                     .withRemedy("belt ssh " + name());
         }
-        context.out().say("installing rsync on " + name());
+        out.say("installing rsync on " + name());
         session.require(
                 "install rsync",
                 RemoteCommand.of(PackageScripts.ensureProgram("rsync").text())
@@ -120,18 +128,21 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
         var endpoint =
                 new DirectLink.Endpoint(
                         "", ClusterPorts.PROBES, sameSite ? addresses : addresses.reversed());
-        return DirectLink.open(
-                        session, target.session(), directories, endpoint, context.out()::detail)
+        return DirectLink.open(session, target.session(), directories, endpoint, out::detail)
                 .orElseGet(() -> {
-                    context.out()
-                            .say(
-                                    target.name()
-                                            + " cannot connect to "
-                                            + name()
-                                            + " on port "
-                                            + endpoint.port()
-                                            + ": the data goes through this machine");
+                    out.say(
+                            target.name()
+                                    + " cannot connect to "
+                                    + name()
+                                    + " on port "
+                                    + endpoint.port()
+                                    + ": the data goes through this machine");
                     return new RelayedLink(session, target.session(), directories);
                 });
+    }
+
+    /// Creates one end of a move on an open SSH session.
+    public interface Factory {
+        MoveNode create(NodeSummary node, Machine machine, SshSession session);
     }
 }

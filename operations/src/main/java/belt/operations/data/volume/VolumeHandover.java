@@ -3,25 +3,19 @@ package belt.operations.data.volume;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.StopRequest;
 import belt.model.LocalVolume;
 import belt.model.Role;
-import belt.model.TaskState;
 import belt.model.VolumeIdentity;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.service.Convergence;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,19 +29,35 @@ public final class VolumeHandover {
         Map<String, VolumeIdentity> run() throws InterruptedException;
     }
 
-    private final ClusterContext context;
     private final Apis apis;
+    private final Polling polling;
     private final VolumeUsers users;
+    private final ServiceRestart restart;
+    private final Reporter out;
+    private final StopRequest stop;
+
     private final List<ClaimedVolume> group;
     private final NodeSummary target;
     private @Nullable ClaimHold hold;
     private boolean mayHaveCommitted;
     private long heldAtNanos;
 
-    public VolumeHandover(ClusterContext context, List<ClaimedVolume> group, NodeSummary target) {
-        this.context = context;
-        this.apis = new AccessWiring(context).apis();
-        this.users = new VolumeUsers(context, apis);
+    public VolumeHandover(
+            Apis apis,
+            Polling polling,
+            VolumeUsers users,
+            ServiceRestart restart,
+            Reporter out,
+            StopRequest stop,
+            List<ClaimedVolume> group,
+            NodeSummary target) {
+        this.apis = apis;
+        this.polling = polling;
+        this.users = users;
+        this.restart = restart;
+        this.out = out;
+        this.stop = stop;
+
         this.group = List.copyOf(group);
         this.target = target;
     }
@@ -96,20 +106,17 @@ public final class VolumeHandover {
     ///
     /// @return the volumes that staged copies have replaced, with their previous claims
     List<ClaimedVolume> commit(Work work) throws InterruptedException {
-        context.interrupts().check();
+        stop.check();
         List<ClaimedVolume> current = readAgain();
         if (!services().isEmpty()) {
-            context.out()
-                    .say(
-                            "stopping "
-                                    + String.join(", ", services())
-                                    + " for volume "
-                                    + String.join(
-                                            ", ",
-                                            group.stream().map(ClaimedVolume::name).toList()));
+            out.say(
+                    "stopping "
+                            + String.join(", ", services())
+                            + " for volume "
+                            + String.join(", ", group.stream().map(ClaimedVolume::name).toList()));
         }
         Map<String, VolumeIdentity> copies;
-        try (var claims = new ClaimHold(context, apis, current)) {
+        try (var claims = new ClaimHold(apis, polling, out, current)) {
             hold = claims;
             heldAtNanos = System.nanoTime();
             claims.take();
@@ -122,7 +129,7 @@ public final class VolumeHandover {
             for (String volume : copies.keySet()) {
                 users.requireNone(apis.requireMachine(target), volume);
             }
-            context.interrupts().check();
+            stop.check();
             claims.renew();
             mayHaveCommitted = true;
             claims.commit(target, copies);
@@ -151,61 +158,7 @@ public final class VolumeHandover {
         if (services().isEmpty()) {
             return;
         }
-        var startedAtNanos = new CompletableFuture<Long>();
-        Thread watcher =
-                Thread.ofVirtual().name("volume-downtime").start(() -> watchStart(startedAtNanos));
-        try {
-            new ApplicationsWiring(context).convergence().await(services(), Progress.NONE, false);
-        } finally {
-            watcher.interrupt();
-        }
-        context.out()
-                .say(
-                        String.format(
-                                Locale.ROOT,
-                                "%s %s stopped for %.1f s",
-                                String.join(", ", services()),
-                                services().size() == 1 ? "was" : "were",
-                                (startedAtNanos.getNow(System.nanoTime()) - heldAtNanos) / 1e9));
-    }
-
-    /// Convergence also waits for the tasks to stay up, which is not downtime.
-    private void watchStart(CompletableFuture<Long> startedAtNanos) {
-        try {
-            if (new AccessWiring(context.silent()).polling().until(this::servicesRun)) {
-                startedAtNanos.complete(System.nanoTime());
-            }
-        } catch (BeltException e) {
-            context.out().detail(String.valueOf(e.getMessage()));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private boolean servicesRun() throws InterruptedException {
-        List<TaskSummary> tasks =
-                apis.manager()
-                        .client()
-                        .tasks()
-                        .list(
-                                Map.of(
-                                        "node",
-                                        List.of(target.id()),
-                                        "desired-state",
-                                        List.of("running")));
-        return group.stream()
-                .allMatch(volume ->
-                        volume.services().stream()
-                                .filter(service -> services().contains(service.name()))
-                                .allMatch(service ->
-                                        tasks.stream()
-                                                .anyMatch(task ->
-                                                        task.serviceId().equals(service.id())
-                                                                && task.state() == TaskState.RUNNING
-                                                                && ClaimedVolume.usedBy(
-                                                                                service,
-                                                                                task.slot())
-                                                                        .contains(volume.name()))));
+        restart.await(services(), group, target, heldAtNanos);
     }
 
     private List<String> services() {
@@ -248,20 +201,18 @@ public final class VolumeHandover {
 
     private void awaitActivation(String volume, VolumeIdentity copy) throws InterruptedException {
         ClusterClient node = apis.of(apis.requireMachine(target));
-        new AccessWiring(context)
-                .polling()
-                .require(
-                        target.hostname() + " has activated its copy of volume " + volume,
-                        CoreProblem.DEADLINE,
-                        () ->
-                                node.disk()
-                                                .volumes()
-                                                .flatMap(report -> report.find(volume))
-                                                .filter(found -> copy.equals(found.identity()))
-                                                .isPresent()
-                                        || node.disk().copies().stream()
-                                                .anyMatch(replaced ->
-                                                        copy.equals(replaced.metadata().former())));
+        polling.require(
+                target.hostname() + " has activated its copy of volume " + volume,
+                CoreProblem.DEADLINE,
+                () ->
+                        node.disk()
+                                        .volumes()
+                                        .flatMap(report -> report.find(volume))
+                                        .filter(found -> copy.equals(found.identity()))
+                                        .isPresent()
+                                || node.disk().copies().stream()
+                                        .anyMatch(replaced ->
+                                                copy.equals(replaced.metadata().former())));
     }
 
     /// Has the previous node retain its copy. If it cannot, the copy stays in place, where no task starts on it.
@@ -269,40 +220,42 @@ public final class VolumeHandover {
         ClaimSummary before = volume.claim();
         if (before.nodeId().equals(target.id())) {
             if (before.version() != 0) {
-                context.out()
-                        .say(
-                                "any replaced data of "
-                                        + volume.name()
-                                        + " is kept for "
-                                        + RetainedCopy.RETENTION
-                                        + ": belt volume ls --retained");
+                out.say(
+                        "any replaced data of "
+                                + volume.name()
+                                + " is kept for "
+                                + RetainedCopy.RETENTION
+                                + ": belt volume ls --retained");
             }
             return;
         }
         if (!volume.reachable()) {
-            context.out()
-                    .say(
-                            "if "
-                                    + before.hostname()
-                                    + " returns, it keeps its copy of "
-                                    + volume.name()
-                                    + ", which no task uses: belt volume ls");
+            out.say(
+                    "if "
+                            + before.hostname()
+                            + " returns, it keeps its copy of "
+                            + volume.name()
+                            + ", which no task uses: belt volume ls");
             return;
         }
         try {
             apis.of(apis.requireMachine(apis.manager().client().nodes().require(before.nodeId())))
                     .disk()
                     .retire(volume.name(), before.identity());
-            context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));
+            out.say(RetainedCopy.notice(volume.name(), before.hostname()));
         } catch (BeltException e) {
-            context.out()
-                    .warn(
-                            "the old data of volume "
-                                    + volume.name()
-                                    + " stays on "
-                                    + before.hostname()
-                                    + ": "
-                                    + e.getMessage());
+            out.warn(
+                    "the old data of volume "
+                            + volume.name()
+                            + " stays on "
+                            + before.hostname()
+                            + ": "
+                            + e.getMessage());
         }
+    }
+
+    /// Creates the handover of volumes to a node.
+    public interface Factory {
+        VolumeHandover create(List<ClaimedVolume> group, NodeSummary target);
     }
 }

@@ -2,35 +2,39 @@ package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /// Carries out moves of volumes.
 public final class VolumeMover {
-    private final ClusterContext context;
+    private final ClusterState cluster;
     private final Apis apis;
-    private final Supplier<Progress> display;
+    private final ClusterSsh ssh;
+    private final VolumeHandover.Factory handovers;
+    private final MoveNode.Factory moveNodes;
+    private final GroupMove.Factory groupMoves;
 
-    public VolumeMover(ClusterContext context) {
-        this(context, () -> Progress.NONE);
-    }
-
-    /// @param display opens a progress display for each pass
-    public VolumeMover(ClusterContext context, Supplier<Progress> display) {
-        this.context = context;
-        this.apis = new AccessWiring(context).apis();
-        this.display = display;
+    public VolumeMover(
+            ClusterState cluster,
+            Apis apis,
+            ClusterSsh ssh,
+            VolumeHandover.Factory handovers,
+            MoveNode.Factory moveNodes,
+            GroupMove.Factory groupMoves) {
+        this.cluster = cluster;
+        this.apis = apis;
+        this.ssh = ssh;
+        this.handovers = handovers;
+        this.moveNodes = moveNodes;
+        this.groupMoves = groupMoves;
     }
 
     /// Volumes of one task move in one stop.
@@ -49,12 +53,12 @@ public final class VolumeMover {
 
     /// Gives claims to a node without copying: their tasks get whatever it has under these names.
     public void claim(List<ClaimedVolume> volumes, NodeSummary target) throws InterruptedException {
-        new VolumeHandover(context, volumes, target).run(Map::of);
+        handovers.create(volumes, target).run(Map::of);
     }
 
     private NodeSummary requireNode(String name) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
-        return MachineNodes.of(context.cluster(), manager.nodes().list())
+        return MachineNodes.of(cluster, manager.nodes().list())
                 .find(name)
                 .orElseGet(() -> manager.nodes().require(name));
     }
@@ -68,15 +72,14 @@ public final class VolumeMover {
         }
         Machine from = apis.requireMachine(source);
         Machine to = apis.requireMachine(target);
-        SshClient ssh = new AccessWiring(context).ssh().client(List.of(from, to));
-        try (SshSession reading = ssh.connect(ClusterSsh.target(from));
-                SshSession writing = ssh.connect(ClusterSsh.target(to))) {
-            new GroupMove(
-                            context,
+        SshClient client = ssh.client(List.of(from, to));
+        try (SshSession reading = client.connect(ClusterSsh.target(from));
+                SshSession writing = client.connect(ClusterSsh.target(to))) {
+            groupMoves
+                    .create(
                             group,
-                            new MoveNode(context, source, from, reading),
-                            new MoveNode(context, target, to, writing),
-                            display)
+                            moveNodes.create(source, from, reading),
+                            moveNodes.create(target, to, writing))
                     .run();
         }
     }

@@ -7,21 +7,24 @@ import belt.core.BeltException;
 import belt.model.VolumeIdentity;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
 /// for the exchange, and not at all if a download fails. An instance runs once.
 public final class VolumeRestore {
-    private final ClusterContext context;
     private final Apis apis;
+    private final VolumeHandover.Factory handovers;
+    private final BiFunction<BackupJob, NodeSummary, BackupRepository> repositories;
+    private final LegacyRestore legacy;
+    private final Reporter out;
     private final BackupJob job;
     private final NodeSummary target;
     private final List<ClaimedVolume> claimed;
@@ -35,10 +38,21 @@ public final class VolumeRestore {
 
     /// @param target the node that has the volumes afterwards
     /// @throws BeltException.Refused if a service would not run afterwards
-    public VolumeRestore(ClusterContext context, BackupJob job, NodeSummary target)
+    public VolumeRestore(
+            Apis apis,
+            VolumeHandover.Factory handovers,
+            BiFunction<BackupJob, NodeSummary, BackupRepository> repositories,
+            LegacyRestore legacy,
+            Reporter out,
+            BackupJob job,
+            NodeSummary target)
             throws InterruptedException {
-        this.context = context;
-        this.apis = new AccessWiring(context).apis();
+        this.apis = apis;
+        this.handovers = handovers;
+        this.repositories = repositories;
+        this.legacy = legacy;
+        this.out = out;
+
         this.job = job;
         this.target = target;
         ClusterClient manager = apis.manager().client();
@@ -104,7 +118,7 @@ public final class VolumeRestore {
     /// @param snapshot the beginning of an id, or `latest`
     /// @return the restored volumes
     public List<String> run(String snapshot) throws InterruptedException {
-        if (!new VolumeHandover(context, group, target).supportsIdentities()) {
+        if (!handovers.create(group, target).supportsIdentities()) {
             return runWithoutIdentities(snapshot);
         }
         choose(job, snapshot);
@@ -121,7 +135,7 @@ public final class VolumeRestore {
                                         .orElseGet(() ->
                                                 ClaimedVolume.unclaimed(manager, name, target)))
                         .toList();
-        var handover = new VolumeHandover(context, restored, target);
+        var handover = handovers.create(restored, target);
         var copies = new HashMap<String, VolumeIdentity>();
         try {
             for (Map.Entry<BackupJob, List<VolumeSnapshot>> source : chosen.entrySet()) {
@@ -154,7 +168,7 @@ public final class VolumeRestore {
                 leaveUnchanged(other);
             }
         }
-        new LegacyRestore(context, job, volume, target).run(snapshot);
+        legacy.run(job, volume, target, snapshot);
         return List.of(volume.name());
     }
 
@@ -177,27 +191,25 @@ public final class VolumeRestore {
         try {
             choice =
                     SnapshotChoice.of(
-                            new BackupRepository(context, apis, source, target).list(wanted),
+                            repositories.apply(source, target).list(wanted),
                             source.volume(),
                             findClaimed(source.volume()).map(ClaimedVolume::claim));
         } catch (BeltException.OperationFailed e) {
             throw notFetched(e);
         }
         VolumeSnapshot snapshot = choice.require(wanted);
-        context.out()
-                .say(
-                        "fetching the snapshot "
-                                + wanted
-                                + " of "
-                                + source.volume()
-                                + " to "
-                                + target.hostname()
-                                + ": it is "
-                                + choice.describe(snapshot));
+        out.say(
+                "fetching the snapshot "
+                        + wanted
+                        + " of "
+                        + source.volume()
+                        + " to "
+                        + target.hostname()
+                        + ": it is "
+                        + choice.describe(snapshot));
         if (!snapshot.complete()) {
-            context.out()
-                    .warn(
-                            "this snapshot is not from a successful backup: files may be missing or inconsistent");
+            out.warn(
+                    "this snapshot is not from a successful backup: files may be missing or inconsistent");
         }
         List<ServiceSummary> services = apis.manager().client().services().list();
         var snapshots = new ArrayList<VolumeSnapshot>();
@@ -210,13 +222,12 @@ public final class VolumeRestore {
             if (allowed && !chosenVolumes().contains(name)) {
                 snapshots.add(each);
             } else {
-                context.out()
-                        .warn(
-                                "snapshot "
-                                        + each.shortId()
-                                        + " of "
-                                        + name
-                                        + " is from the same moment, and is not restored");
+                out.warn(
+                        "snapshot "
+                                + each.shortId()
+                                + " of "
+                                + name
+                                + " is from the same moment, and is not restored");
             }
         }
         chosen.put(source, snapshots);
@@ -230,7 +241,7 @@ public final class VolumeRestore {
         if (own.isPresent()
                 && affected().contains(other.name())
                 && snapshot.equals(SnapshotChoice.LATEST)) {
-            context.out().warn(uncaptured(other) + ": it gets its own latest snapshot");
+            out.warn(uncaptured(other) + ": it gets its own latest snapshot");
             choose(own.get(), snapshot);
         } else {
             leaveUnchanged(other);
@@ -246,7 +257,7 @@ public final class VolumeRestore {
     private void leaveUnchanged(ClaimedVolume other) {
         String problem = uncaptured(other);
         if (!changesNode()) {
-            context.out().warn(problem + ": it keeps its data");
+            out.warn(problem + ": it keeps its data");
         } else {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,
@@ -264,7 +275,7 @@ public final class VolumeRestore {
     private void fetch(BackupJob source, List<RepositoryRequest.Fetch> fetches)
             throws InterruptedException {
         try {
-            new BackupRepository(context, apis, source, target).fetch(fetches);
+            repositories.apply(source, target).fetch(fetches);
         } catch (BeltException.OperationFailed e) {
             throw notFetched(e);
         }
@@ -286,12 +297,11 @@ public final class VolumeRestore {
             ClusterClient node = apis.of(apis.requireMachine(target));
             copies.forEach((name, identity) -> node.disk().discard(name, identity));
         } catch (BeltException e) {
-            context.out()
-                    .warn(
-                            "the downloaded data stays on "
-                                    + target.hostname()
-                                    + " until it expires: "
-                                    + e.getMessage());
+            out.warn(
+                    "the downloaded data stays on "
+                            + target.hostname()
+                            + " until it expires: "
+                            + e.getMessage());
         }
     }
 }

@@ -1,15 +1,9 @@
 package belt.operations.data.volume;
 
-import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.CopyMetadata;
-import belt.model.VolumeIdentity;
-import belt.operations.access.AccessWiring;
-import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 
 /// Makes retained copies on one node the content of their volumes again. What they replace is retained in turn.
@@ -65,31 +59,5 @@ public record VolumeRevert(
     private static BeltException refused(String message) {
         return new BeltException.Refused(VolumeProblem.CANNOT_MOVE, message)
                 .withRemedy("belt volume ls --retained");
-    }
-
-    public void run(ClusterContext context) throws InterruptedException {
-        Apis apis = new AccessWiring(context).apis();
-        ClusterClient target = apis.of(apis.requireMachine(node));
-        var handover = new VolumeHandover(context, volumes, node);
-        if (!handover.supportsIdentities()) {
-            throw new BeltException.Refused(
-                            VolumeProblem.CANNOT_MOVE,
-                            "a retained copy can only be brought back once all managers are upgraded")
-                    .withRemedy("belt version --nodes");
-        }
-        handover.run(() -> {
-            var staged = new HashMap<String, VolumeIdentity>();
-            for (RetainedCopy copy : copies) {
-                CopyMetadata metadata = copy.metadata();
-                VolumeIdentity identity =
-                        handover.nextIdentity(
-                                ClaimedVolume.require(volumes, copy.volume()),
-                                metadata.staged() != null ? metadata.staged() : metadata.former());
-                target.disk().restage(copy.volume(), copy.id(), identity);
-                staged.put(copy.volume(), identity);
-            }
-            return staged;
-        });
-        handover.awaitServices();
     }
 }

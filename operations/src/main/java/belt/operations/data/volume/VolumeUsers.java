@@ -10,9 +10,8 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.model.TaskState;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.access.api.Polling;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Finds the tasks and containers that use volumes.
-record VolumeUsers(ClusterContext context, Apis apis) {
+public record VolumeUsers(Apis apis, Polling polling) {
 
     /// Waits until the tasks of a held volume have stopped, for their stop grace period plus the timeout. Tasks on a node that is down only
     /// need to have been told to stop.
@@ -39,12 +38,10 @@ record VolumeUsers(ClusterContext context, Apis apis) {
         while (true) {
             boolean lastRound = grace.passed();
             try {
-                new AccessWiring(context)
-                        .polling()
-                        .require(
-                                "the tasks of volume " + volume.name() + " have stopped",
-                                CoreProblem.DEADLINE,
-                                () -> haveStopped(volume));
+                polling.require(
+                        "the tasks of volume " + volume.name() + " have stopped",
+                        CoreProblem.DEADLINE,
+                        () -> haveStopped(volume));
                 return;
             } catch (BeltException.StillRunning e) {
                 if (lastRound) {

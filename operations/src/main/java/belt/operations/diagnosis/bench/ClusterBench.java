@@ -7,20 +7,21 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.ShellWords;
+import belt.core.StopRequest;
 import belt.core.shell.ShellScript;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
-import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +31,16 @@ import java.util.stream.Collectors;
 /// Measures a cluster that is in use: with a service of idle processes that is removed afterwards, and with changes
 /// that nobody sees.
 ///
-/// @param clusterContext the cluster
 /// @param apis its machines' APIs
 /// @param progress shows what is measured
-public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress progress) {
+public record ClusterBench(
+        ClusterState cluster,
+        Apis apis,
+        ClusterSsh ssh,
+        InstantSource clock,
+        Limits limits,
+        StopRequest stop,
+        Progress progress) {
     private static final int READS = 100;
     private static final int WRITES = 50;
     private static final int TASKS_A_NODE = 10;
@@ -70,10 +77,10 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         if (failOver) {
             measures.add(failOver(managers));
         }
-        var environment = clusterContext.environment();
+
         return new BenchResult(
-                clusterContext.cluster().name(),
-                environment.clock().instant().toString(),
+                cluster.name(),
+                clock.instant().toString(),
                 apis.manager().standing().version(),
                 nodes.size(),
                 managers.size(),
@@ -118,7 +125,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     private List<Double> times(int count, Act act) throws InterruptedException {
         var times = new ArrayList<Double>();
         for (int i = 0; i < count; i++) {
-            clusterContext.interrupts().check();
+            stop.check();
             long begun = System.nanoTime();
             act.run();
             times.add((System.nanoTime() - begun) / 1e6);
@@ -136,11 +143,11 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         client.services().create(draft.json());
         try {
             boolean started =
-                    Deadline.in(clusterContext.limits().timeout())
+                    Deadline.in(limits.timeout())
                             .await(
                                     POLL_INTERVAL,
                                     () -> {
-                                        clusterContext.interrupts().check();
+                                        stop.check();
                                         return running(client, name) >= count;
                                     });
             if (!started) {
@@ -165,8 +172,8 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     /// From one node to others of its site; empty where it has no bash, or there are no others.
     private Optional<Measure> connections(List<NodeSummary> nodes) throws InterruptedException {
-        MachineNodes mapping = MachineNodes.of(clusterContext.cluster(), nodes);
-        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        MachineNodes mapping = MachineNodes.of(cluster, nodes);
+        ClusterSites sites = ClusterSites.of(cluster);
         String site =
                 nodes.stream()
                         .filter(NodeSummary::ready)
@@ -174,7 +181,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                         .map(NodeSummary::site)
                         .orElse("");
         List<Machine> machines =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .filter(machine -> !machine.addresses().isEmpty())
                         .filter(machine -> sites.network(machine).site().equals(site))
                         .filter(machine ->
@@ -194,7 +201,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                                         sites.clusterAddress(machine)
                                                         .orElse(machine.addresses().getFirst())
                                                 + "/"
-                                                + Nodes.apiPort(clusterContext.environment()))
+                                                + apis.port())
                                 .toList());
         String script = "bash -c " + ShellWords.quote(CONNECT) + " connect " + addresses;
         List<Double> times =
@@ -208,10 +215,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     private String onMachine(Machine machine, RemoteCommand command) throws InterruptedException {
         try (SshSession session =
-                new AccessWiring(clusterContext)
-                        .ssh()
-                        .client(List.of(machine))
-                        .connect(ClusterSsh.target(machine))) {
+                ssh.client(List.of(machine)).connect(ClusterSsh.target(machine))) {
             return session.run(command).stdout();
         }
     }
@@ -221,14 +225,12 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         String leader =
                 managers.stream().filter(NodeSummary::leader).findFirst().orElseThrow().hostname();
         progress.state("fail-over", "killing beltd on " + leader);
-        Machine machine = clusterContext.cluster().inventory().require(leader);
+        Machine machine = cluster.inventory().require(leader);
         onMachine(
                 machine,
                 RemoteCommand.of("read -r p _ </run/belt/beltd.pid && kill -9 \"$p\"").root());
         long begun = System.nanoTime();
-        boolean accepted =
-                Deadline.in(clusterContext.limits().timeout())
-                        .await(POLL_INTERVAL, this::isAccepted);
+        boolean accepted = Deadline.in(limits.timeout()).await(POLL_INTERVAL, this::isAccepted);
         if (!accepted) {
             throw new BeltException.OperationFailed(
                             BenchProblem.TOO_SLOW, "no change was accepted after the fail-over")
@@ -238,7 +240,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     }
 
     private boolean isAccepted() throws InterruptedException {
-        clusterContext.interrupts().check();
+        stop.check();
         try {
             ClusterClient client = apis.manager().client();
             client.cluster().setLabel(LABEL, "fail-over");

@@ -5,12 +5,11 @@ import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,9 +50,12 @@ public final class BoardFeed implements AutoCloseable {
                                     "rejected",
                                     "orphaned"));
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
     private final Apis apis;
+    private final Examination examination;
     private final InstantSource clock;
+    private final Limits limits;
+
     private final List<Thread> threads = new ArrayList<>();
 
     private final CountDownLatch examinedOnce = new CountDownLatch(1);
@@ -66,25 +68,32 @@ public final class BoardFeed implements AutoCloseable {
     private String outage = "";
     private long revision = 1;
 
-    private BoardFeed(ClusterContext clusterContext, Apis apis, ClusterOverview overview) {
-        this.clusterContext = clusterContext;
+    private BoardFeed(
+            ClusterState cluster,
+            Apis apis,
+            Examination examination,
+            InstantSource clock,
+            Limits limits,
+            ClusterOverview overview) {
+        this.cluster = cluster;
         this.apis = apis;
-        this.clock = clusterContext.environment().clock();
+        this.examination = examination;
+        this.clock = clock;
+        this.limits = limits;
+
         this.overview = overview;
         this.at = clock.instant();
     }
 
-    /// Reads the first overview, and keeps the board up to date from then on.
-    ///
-    /// @throws BeltException if there is nobody who can tell it
-    public static BoardFeed start(Invocation invocation) throws InterruptedException {
-        Invocation silent = invocation.silent();
-        ClusterContext context = ClusterContext.of(silent, silent.cluster());
-        var feed =
-                new BoardFeed(
-                        context,
-                        new AccessWiring(silent, context.cluster()).watchingApis(),
-                        new AccessWiring(context).apis().manager().client().system().overview());
+    /// Keeps the board up to date, starting from the given overview.
+    public static BoardFeed start(
+            ClusterState cluster,
+            Apis apis,
+            Examination examination,
+            InstantSource clock,
+            Limits limits,
+            ClusterOverview first) {
+        var feed = new BoardFeed(cluster, apis, examination, clock, limits, first);
         feed.begin("overview", feed::readOverviews);
         feed.begin("events", feed::followEvents);
         feed.begin("paths", feed::examinePaths);
@@ -113,13 +122,7 @@ public final class BoardFeed implements AutoCloseable {
         lock.lock();
         try {
             return new Board(
-                    clusterContext.cluster().name(),
-                    revision,
-                    at,
-                    overview,
-                    List.copyOf(events),
-                    diagnosis,
-                    outage);
+                    cluster.name(), revision, at, overview, List.copyOf(events), diagnosis, outage);
         } finally {
             lock.unlock();
         }
@@ -127,7 +130,7 @@ public final class BoardFeed implements AutoCloseable {
 
     /// What is known once the paths have been probed, for those who look only once.
     public Board examinedBoard() throws InterruptedException {
-        var _ = examinedOnce.await(clusterContext.limits().timeout().toSeconds(), TimeUnit.SECONDS);
+        var _ = examinedOnce.await(limits.timeout().toSeconds(), TimeUnit.SECONDS);
         return board();
     }
 
@@ -207,7 +210,7 @@ public final class BoardFeed implements AutoCloseable {
             List<Machine> machines = examined();
             if (machines.size() > 1) {
                 try {
-                    Diagnosis now = Examination.ofPaths(clusterContext, apis).run(machines);
+                    Diagnosis now = examination.ofPaths().run(machines);
                     change(() -> diagnosis = now);
                 } catch (BeltException.Unreachable _) {
                     change(() -> diagnosis = null); // what was found before may be over
@@ -222,7 +225,7 @@ public final class BoardFeed implements AutoCloseable {
     private List<Machine> examined() {
         List<Machine> all =
                 new ArrayList<>(
-                        clusterContext.cluster().inventory().machines().stream()
+                        cluster.inventory().machines().stream()
                                 .filter(each -> !each.addresses().isEmpty())
                                 .toList());
         if (all.size() > EXAMINED) {

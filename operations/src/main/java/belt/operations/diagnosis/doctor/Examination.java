@@ -13,8 +13,11 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.diagnosis.doctor.Probes.Depth;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.TranslatedServers;
+import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -36,38 +39,67 @@ public final class Examination {
     /// Of more silent machines, nodes ask only about some addresses.
     private static final int MAX_SILENT = 16;
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
     private final Apis apis;
+    private final SilentNodes silentNodes;
+    private final ClusterProviders providers;
+    private final InstantSource clock;
+    private final Limits limits;
+    private final Reporter out;
     private final Depth depth;
     private final boolean quiet;
 
     /// One that also tries the ways of users and tasks, and looks for the rules that drop packets.
-    public Examination(ClusterContext clusterContext, Apis apis) {
-        this(clusterContext, apis, Depth.WAYS, false);
+    public Examination(
+            ClusterState cluster,
+            Apis apis,
+            SilentNodes silentNodes,
+            ClusterProviders providers,
+            InstantSource clock,
+            Limits limits,
+            Reporter out) {
+        this(cluster, apis, silentNodes, providers, clock, limits, out, Depth.WAYS, false);
     }
 
-    private Examination(ClusterContext clusterContext, Apis apis, Depth depth, boolean quiet) {
-        this.clusterContext = clusterContext;
+    private Examination(
+            ClusterState cluster,
+            Apis apis,
+            SilentNodes silentNodes,
+            ClusterProviders providers,
+            InstantSource clock,
+            Limits limits,
+            Reporter out,
+            Depth depth,
+            boolean quiet) {
+        this.cluster = cluster;
         this.apis = apis;
+        this.silentNodes = silentNodes;
+        this.providers = providers;
+        this.clock = clock;
+        this.limits = limits;
+        this.out = out;
+
         this.depth = depth;
         this.quiet = quiet;
     }
 
     /// One of the paths between nodes that takes a second, or two if not all probes arrive, and says nothing.
-    static Examination brief(ClusterContext clusterContext, Apis apis) {
-        return new Examination(clusterContext, apis, Depth.BRIEF, true);
+    Examination brief() {
+        return new Examination(
+                cluster, apis, silentNodes, providers, clock, limits, out, Depth.BRIEF, true);
     }
 
     /// One of the usual length that says nothing, and sends nothing to tasks.
-    public static Examination ofPaths(ClusterContext clusterContext, Apis apis) {
-        return new Examination(clusterContext, apis, Depth.PATHS, true);
+    public Examination ofPaths() {
+        return new Examination(
+                cluster, apis, silentNodes, providers, clock, limits, out, Depth.PATHS, true);
     }
 
     private void say(String text) {
         if (quiet) {
-            clusterContext.out().detail(text);
+            out.detail(text);
         } else {
-            clusterContext.out().say(text);
+            out.say(text);
         }
     }
 
@@ -85,7 +117,7 @@ public final class Examination {
         List<Known> managers = known.stream().filter(each -> each.info().manager()).toList();
         List<Known> leaderless = managers.stream().filter(this::isLeaderless).toList();
         Map<String, String> silent = addressesOfSilent(machines, unexamined);
-        var translated = new TranslatedServers(clusterContext.cluster());
+        var translated = new TranslatedServers(cluster);
         Predicate<Machine> direct =
                 each -> ClusterSsh.target(each).jump() == null && translated.find(each).isEmpty();
         Probes.Result probed =
@@ -99,7 +131,7 @@ public final class Examination {
         if (leaderless.isEmpty() && !managers.isEmpty()) {
             unexamined.addAll(goneManagers(managers, machines, unexamined));
         }
-        boolean firewall = clusterContext.providers().defaultType().can(Capability.FIREWALL);
+        boolean firewall = providers.defaultType().can(Capability.FIREWALL);
         var managerCauses =
                 new ManagerCauses(
                         // asked again: an election takes less time than the probes
@@ -150,7 +182,7 @@ public final class Examination {
             return List.of();
         }
         Set<String> explained = new HashSet<>();
-        clusterContext.cluster().inventory().machines().forEach(each -> explained.add(each.name()));
+        cluster.inventory().machines().forEach(each -> explained.add(each.name()));
         examined.forEach(each -> explained.remove(each.name()));
         known.forEach(each -> explained.addAll(each.nodes()));
         managers.forEach(each -> explained.add(each.machine().name()));
@@ -172,7 +204,7 @@ public final class Examination {
 
     /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.
     public Diagnosis runInTurn(List<Machine> machines) throws InterruptedException {
-        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        Deadline deadline = Deadline.in(limits.timeout());
         boolean said = false;
         while (true) {
             try {
@@ -191,14 +223,14 @@ public final class Examination {
 
     private List<Known> facts(List<Machine> machines, List<Finding> unexamined)
             throws InterruptedException {
-        InstantSource clock = clusterContext.environment().clock();
+
         List<Fanout.Job<Known>> jobs =
                 machines.stream()
                         .map(machine ->
                                 new Fanout.Job<>(machine.name(), () -> facts(machine, clock)))
                         .toList();
         var members = new ArrayList<Known>();
-        int parallel = clusterContext.limits().parallel();
+        int parallel = limits.parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
         var problems = new LinkedHashMap<Machine, BeltException>();
         for (int i = 0; i < outcomes.size(); i++) {
@@ -230,7 +262,7 @@ public final class Examination {
                 }
             }
         }
-        unexamined.addAll(new SilentNodes(clusterContext).explain(problems));
+        unexamined.addAll(silentNodes.explain(problems));
         if (members.isEmpty()
                 && unexamined.stream().allMatch(each -> each.cause() == Cause.NODE_SILENT)) {
             for (Outcome<Known> outcome : outcomes) {
@@ -239,7 +271,7 @@ public final class Examination {
                     throw e;
                 }
             }
-            boolean all = machines.size() == clusterContext.cluster().inventory().machines().size();
+            boolean all = machines.size() == cluster.inventory().machines().size();
             if (all || unexamined.isEmpty()) {
                 throw nobody(unexamined);
             }
@@ -250,8 +282,7 @@ public final class Examination {
     private BeltException nobody(List<Finding> silent) {
         String why = silent.isEmpty() ? " is in a cluster" : " answers";
         return new BeltException.Unreachable(
-                        SwarmProblem.NOBODY_ANSWERS,
-                        "no node of " + clusterContext.cluster().name() + why)
+                        SwarmProblem.NOBODY_ANSWERS, "no node of " + cluster.name() + why)
                 .withDetail(
                         silent.stream()
                                 .flatMap(each -> each.evidence().stream())

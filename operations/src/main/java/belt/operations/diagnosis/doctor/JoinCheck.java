@@ -1,11 +1,12 @@
 package belt.operations.diagnosis.doctor;
 
 import belt.core.BeltException;
-import belt.operations.access.api.Apis;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,16 +26,20 @@ public final class JoinCheck {
     /// So many of the new nodes, and of the others.
     private static final int SOME = 3;
 
-    private final ClusterContext clusterContext;
-    private final Apis apis;
+    private final Examination examination;
+    private final InstantSource clock;
+    private final Reporter out;
     private final Thread thread;
     private final Instant begun;
     private volatile boolean suspect;
     private final AtomicReference<@Nullable Finding> found = new AtomicReference<>();
 
-    private JoinCheck(ClusterContext clusterContext, Apis apis, List<Machine> machines) {
-        this.clusterContext = clusterContext;
-        this.apis = apis;
+    private JoinCheck(
+            Examination examination, InstantSource clock, Reporter out, List<Machine> machines) {
+        this.examination = examination;
+        this.clock = clock;
+        this.out = out;
+
         this.begun = now();
         this.thread = Thread.ofVirtual().name("join check").start(() -> examine(machines));
     }
@@ -43,9 +48,13 @@ public final class JoinCheck {
     ///
     /// @param joined names of the new nodes
     public static JoinCheck start(
-            ClusterContext clusterContext, Apis apis, Collection<String> joined) {
+            ClusterState cluster,
+            Examination examination,
+            InstantSource clock,
+            Reporter out,
+            Collection<String> joined) {
         List<Machine> all =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .filter(each -> !each.addresses().isEmpty())
                         .toList();
         Stream<Machine> fresh = all.stream().filter(each -> joined.contains(each.name()));
@@ -54,11 +63,11 @@ public final class JoinCheck {
         if (!some.isEmpty()) {
             others.limit(SOME).forEach(some::add);
         }
-        return new JoinCheck(clusterContext, apis, some);
+        return new JoinCheck(examination, clock, out, some);
     }
 
     private Instant now() {
-        return clusterContext.environment().clock().instant();
+        return clock.instant();
     }
 
     private void examine(List<Machine> machines) {
@@ -66,12 +75,12 @@ public final class JoinCheck {
             return;
         }
         try {
-            suspect = findLoss(Examination.brief(clusterContext, apis), machines).isPresent();
+            suspect = findLoss(examination.brief(), machines).isPresent();
             if (suspect) {
-                findLoss(Examination.ofPaths(clusterContext, apis), machines).ifPresent(found::set);
+                findLoss(examination.ofPaths(), machines).ifPresent(found::set);
             }
         } catch (BeltException e) {
-            clusterContext.out().detail("paths not probed: " + e.getMessage());
+            out.detail("paths not probed: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // it takes too long
         }
@@ -96,13 +105,11 @@ public final class JoinCheck {
         thread.interrupt();
         Optional.ofNullable(found.get())
                 .ifPresent(each ->
-                        clusterContext
-                                .out()
-                                .warn(
-                                        String.join(", ", each.nodes())
-                                                + ": "
-                                                + each.cause().problem()
-                                                + "; try "
-                                                + each.command()));
+                        out.warn(
+                                String.join(", ", each.nodes())
+                                        + ": "
+                                        + each.cause().problem()
+                                        + "; try "
+                                        + each.command()));
     }
 }

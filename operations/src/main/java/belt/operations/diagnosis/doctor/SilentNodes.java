@@ -9,12 +9,10 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.net.probe.DropScript;
 import belt.net.probe.Purpose;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.diagnosis.doctor.DropRule.Packet;
-import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.ssh.RemoteCommand;
@@ -33,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Finds out why the API of machines does not answer: from the cluster's records, and over SSH.
-record SilentNodes(ClusterContext clusterContext) {
+public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
     /// Of more silent nodes, only so many are asked over SSH.
     private static final int MAX_LOGINS = 16;
 
@@ -58,12 +56,12 @@ record SilentNodes(ClusterContext clusterContext) {
                         .toList();
         var found = new HashMap<String, List<Finding>>();
         if (!asked.isEmpty()) {
-            SshClient ssh = new AccessWiring(clusterContext).ssh().clientForKnown(asked);
+            SshClient client = ssh.clientForKnown(asked);
             List<Fanout.Job<List<Finding>>> jobs =
                     asked.stream()
                             .map(each ->
                                     new Fanout.Job<List<Finding>>(
-                                            each.name(), () -> inspect(ssh, each)))
+                                            each.name(), () -> inspect(client, each)))
                             .toList();
             for (Outcome<List<Finding>> outcome : new Fanout(jobs.size()).run(jobs)) {
                 if (outcome instanceof Outcome.Done<List<Finding>>(var node, var some)
@@ -79,13 +77,13 @@ record SilentNodes(ClusterContext clusterContext) {
     }
 
     /// A manager with a full disk does not start; a beltd that listens is behind a firewall.
-    private List<Finding> inspect(SshClient ssh, Machine machine) throws InterruptedException {
+    private List<Finding> inspect(SshClient client, Machine machine) throws InterruptedException {
         SshTarget target = ClusterSsh.target(machine);
         if (target.jump() == null
                 && Knock.at(target.host(), target.port(), Purpose.PEER, KNOCK) != Knock.ACCEPTED) {
             return List.of(); // a login would wait for its timeout
         }
-        try (SshSession session = ssh.connect(target)) {
+        try (SshSession session = client.connect(target)) {
             String state =
                     session.run(
                                     RemoteCommand.of(
@@ -126,7 +124,7 @@ record SilentNodes(ClusterContext clusterContext) {
             throws InterruptedException {
         String node = machine.name();
         String address = Apis.address(machine);
-        int port = Nodes.apiPort(clusterContext.environment());
+        int port = apiPort;
         if (Knock.at(address, port, Purpose.API, KNOCK) == Knock.ACCEPTED) {
             return List.of(); // it hangs, or has just started
         }
@@ -194,7 +192,7 @@ record SilentNodes(ClusterContext clusterContext) {
                     List.of(String.valueOf(problem.getMessage())),
                     "belt repair NODE");
         }
-        var certificate = clusterContext.cluster().serverCertificate(node);
+        var certificate = cluster.serverCertificate(node);
         if (problem instanceof BeltException.Unreachable
                 && Files.isDirectory(certificate.resolveSibling("."))
                 && !Files.exists(certificate)) {

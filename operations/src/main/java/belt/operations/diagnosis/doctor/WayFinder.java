@@ -11,7 +11,8 @@ import belt.core.Outcome;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.PacketWay.Place;
 import belt.operations.diagnosis.doctor.PacketWay.Question;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.HashMap;
@@ -26,14 +27,20 @@ public final class WayFinder {
     /// Of more tasks only some are followed.
     private static final int MAX_TASKS = 8;
 
-    private final ClusterContext clusterContext;
+    private final ClusterState cluster;
     private final Apis apis;
+    private final Examination examination;
+    private final Reporter out;
     private final Apis.Reached manager;
 
     /// @throws BeltException.Unreachable if no manager answers
-    public WayFinder(ClusterContext clusterContext, Apis apis) throws InterruptedException {
-        this.clusterContext = clusterContext;
+    public WayFinder(ClusterState cluster, Apis apis, Examination examination, Reporter out)
+            throws InterruptedException {
+        this.cluster = cluster;
         this.apis = apis;
+        this.examination = examination;
+        this.out = out;
+
         this.manager = apis.manager();
     }
 
@@ -86,7 +93,7 @@ public final class WayFinder {
         }
         String start = firstNode(clients);
         List<String> networks =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .filter(each -> each.name().equals(start))
                         .flatMap(each ->
                                 apis
@@ -136,7 +143,7 @@ public final class WayFinder {
             return tasks;
         }
         List<Machine> first =
-                clusterContext.cluster().inventory().machines().stream()
+                cluster.inventory().machines().stream()
                         .filter(each -> each.name().equals(question.from()))
                         .toList();
         List<String> targets =
@@ -165,7 +172,7 @@ public final class WayFinder {
                 Stream.concat(Stream.of(question.from()), some.values().stream().map(Place::node))
                         .distinct()
                         .toList();
-        List<Machine> all = clusterContext.cluster().inventory().machines();
+        List<Machine> all = cluster.inventory().machines();
         // a published port needs another node as its client
         Stream<Machine> client =
                 all.stream()
@@ -178,7 +185,7 @@ public final class WayFinder {
         List<Machine> machines =
                 Stream.concat(all.stream().filter(each -> names.contains(each.name())), client)
                         .toList();
-        Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
+        Diagnosis diagnosis = examination.runInTurn(machines);
         long running = service.isLarge() ? service.running() : tasks.size();
         var way =
                 new PacketWay(
@@ -208,7 +215,7 @@ public final class WayFinder {
             switch (outcome) {
                 case Outcome.Done<ServiceForwarding>(var node, var said) -> nodes.put(node, said);
                 case Outcome.Failed<ServiceForwarding>(var node, var problem) ->
-                        clusterContext.out().detail(node + ": " + problem.getMessage());
+                        out.detail(node + ": " + problem.getMessage());
             }
         }
         return nodes;

@@ -12,7 +12,7 @@ import belt.core.json.Json;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Limits;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,13 +38,15 @@ public final class SupportBundle {
 
     private static final int LOG_LINES = 2_000;
 
-    private final ClusterContext clusterContext;
     private final Apis apis;
+    private final Examination examination;
+    private final Limits limits;
     private final Map<String, String> files = new ConcurrentSkipListMap<>();
 
-    public SupportBundle(ClusterContext clusterContext, Apis apis) {
-        this.clusterContext = clusterContext;
+    public SupportBundle(Apis apis, Examination examination, Limits limits) {
         this.apis = apis;
+        this.examination = examination;
+        this.limits = limits;
     }
 
     /// @throws BeltException.OperationFailed if there is such a file
@@ -68,7 +70,7 @@ public final class SupportBundle {
                         .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
                         .toList();
 
-        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(limits.parallel()).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var node, var problem)) {
                 add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
             }
@@ -155,7 +157,7 @@ public final class SupportBundle {
 
     private String doctor(List<Machine> machines) throws InterruptedException {
         try {
-            Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
+            Diagnosis diagnosis = examination.runInTurn(machines);
             var text = new StringBuilder(diagnosis.healthy() ? "healthy\n" : "");
             diagnosis
                     .findings()

@@ -1,0 +1,173 @@
+package belt.operations.data;
+
+import belt.client.NodeSummary;
+import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.service.Convergence;
+import belt.operations.data.backup.BackupPassphrase;
+import belt.operations.data.backup.ClusterBackup;
+import belt.operations.data.backup.RestoreCheck;
+import belt.operations.data.volume.BackupJob;
+import belt.operations.data.volume.BackupRepository;
+import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.GroupMove;
+import belt.operations.data.volume.LegacyRestore;
+import belt.operations.data.volume.MoveNode;
+import belt.operations.data.volume.RetainedCopies;
+import belt.operations.data.volume.ServiceRestart;
+import belt.operations.data.volume.VolumeHandover;
+import belt.operations.data.volume.VolumeMover;
+import belt.operations.data.volume.VolumeRestore;
+import belt.operations.data.volume.VolumeUsers;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.workspace.WorkspaceWiring;
+import belt.operations.workspace.invocation.Invocation;
+import belt.provider.Machine;
+import belt.provision.ssh.SshSession;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Builds the classes of the `data` subject for a command.
+public final class DataWiring {
+    private final Invocation context;
+    private final WorkspaceWiring workspace;
+    private final AccessWiring access;
+
+    public DataWiring(Invocation context) {
+        this.context = context;
+        this.workspace = new WorkspaceWiring(context);
+        this.access = new AccessWiring(context);
+    }
+
+    public VolumeMover mover() {
+        return mover(() -> Progress.NONE);
+    }
+
+    /// @param display opens a progress display for each pass
+    public VolumeMover mover(Supplier<Progress> display) {
+        return new VolumeMover(
+                context.cluster(),
+                access.apis(),
+                access.ssh(),
+                this::handover,
+                this::moveNode,
+                (group, source, target) -> groupMove(group, source, target, display));
+    }
+
+    public VolumeHandover handover(List<ClaimedVolume> group, NodeSummary target) {
+        return new VolumeHandover(
+                access.apis(),
+                access.polling(),
+                users(),
+                serviceRestart(),
+                context.out(),
+                context.interrupts(),
+                group,
+                target);
+    }
+
+    public RetainedCopies retainedCopies() {
+        return new RetainedCopies(access.apis(), this::handover, context.limits(), context.out());
+    }
+
+    public BackupRepository repository(BackupJob job, NodeSummary node) {
+        return new BackupRepository(
+                access.apis(),
+                access.polling(),
+                context.environment().clock(),
+                context.out(),
+                job,
+                node);
+    }
+
+    public VolumeRestore restore(BackupJob job, NodeSummary target) throws InterruptedException {
+        return new VolumeRestore(
+                access.apis(),
+                this::handover,
+                this::repository,
+                legacyRestore(),
+                context.out(),
+                job,
+                target);
+    }
+
+    public ClusterBackup clusterBackup() {
+        return new ClusterBackup(
+                context.cluster(),
+                access.apis(),
+                passphrase(),
+                access::mirroredFolder,
+                new MachinesWiring(context).managerRules(),
+                context.environment(),
+                context.out());
+    }
+
+    public RestoreCheck restoreCheck() {
+        return new RestoreCheck(
+                context.cluster(),
+                access.apis(),
+                workspace.listing(),
+                new MachinesWiring(context).managerSearch(),
+                workspace.risks());
+    }
+
+    public BackupPassphrase passphrase() {
+        return new BackupPassphrase(context.environment(), context.prompt());
+    }
+
+    private GroupMove groupMove(
+            List<ClaimedVolume> group,
+            MoveNode source,
+            MoveNode target,
+            Supplier<Progress> display) {
+        return new GroupMove(
+                access.apis(),
+                handover(group, target.node()),
+                context.prompt(),
+                workspace.risks(),
+                context.out(),
+                context.interrupts(),
+                group,
+                source,
+                target,
+                display);
+    }
+
+    private MoveNode moveNode(NodeSummary node, Machine machine, SshSession session) {
+        return new MoveNode(
+                access.apis(),
+                users(),
+                context.out(),
+                context.environment().clock(),
+                node,
+                machine,
+                session);
+    }
+
+    private LegacyRestore legacyRestore() {
+        return new LegacyRestore(
+                access.apis(),
+                access.ssh(),
+                convergence(),
+                this::handover,
+                this::moveNode,
+                context.out());
+    }
+
+    private VolumeUsers users() {
+        return new VolumeUsers(access.apis(), access.polling());
+    }
+
+    private ServiceRestart serviceRestart() {
+        return new ServiceRestart(
+                access.apis(),
+                convergence(),
+                new AccessWiring(context.silent()).polling(),
+                context.out());
+    }
+
+    private Convergence convergence() {
+        return new ApplicationsWiring(context).convergence();
+    }
+}
