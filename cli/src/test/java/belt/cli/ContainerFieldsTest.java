@@ -169,7 +169,7 @@ class ContainerFieldsTest {
                         "the store (see RecordCodec for its types and defaults)",
                         () -> store(spec));
                 places.put("ServiceField", () -> diff(service));
-                places.put("ServiceKeys or ContainerForm", () -> compose(world, sample));
+                places.put("ServiceKeys or ContainerConverter", () -> compose(world, sample));
                 places.put("ServiceFlags or ServiceLists", () -> flags(world, sample));
                 if (!CONVERTED_BY_AGENT.contains(sample.component())) {
                     places.put(
@@ -264,12 +264,7 @@ class ContainerFieldsTest {
             throws ReflectiveOperationException {
         ContainerSpec stored =
                 ServiceDefaults.normalize(
-                                world.served()
-                                        .nodes()
-                                        .api()
-                                        .services()
-                                        .require(service)
-                                        .typedSpec())
+                                world.served().nodes().api().services().require(service).spec())
                         .container();
         var labels = new HashMap<>(stored.labels());
         labels.remove("com.docker.stack.namespace");

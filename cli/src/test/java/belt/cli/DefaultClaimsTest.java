@@ -2,7 +2,6 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
@@ -10,6 +9,7 @@ import belt.model.ClaimChange;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,7 +145,7 @@ class DefaultClaimsTest {
     void aLateClaimWithTwoCopiesChangesNothing() throws IOException {
         deploy(0, SHARED.formatted("node.role==manager", "node.role==worker", ""), "");
         assertThat(run.err).contains("no single node can run shop_a, shop_b");
-        JsonObject before = nodes.api().services().require("shop_a").spec();
+        ServiceSpec before = nodes.api().services().require("shop_a").spec();
         for (String options : List.of("--plan", "")) {
             deploy(10, SHARED.formatted("", "", "x-belt: {claim: true}"), options);
             assertThat(run.err)

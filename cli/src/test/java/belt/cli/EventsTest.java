@@ -3,9 +3,11 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
-import belt.client.SharedFile;
+import belt.core.Bytes;
+import belt.model.FileKind;
+import belt.model.FileSpec;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +28,14 @@ class EventsTest {
             ClusterClient api = world.served().nodes().api();
             try (var threads = Executors.newFixedThreadPool(16)) {
                 for (int i = 0; i < 1001; i++) {
-                    JsonObject spec = JsonObject.empty().put("c" + i, "Name").put("eA==", "Data");
-                    threads.execute(() -> api.files().create(SharedFile.Kind.CONFIG, spec));
+                    var spec =
+                            new FileSpec(
+                                    FileKind.CONFIG,
+                                    "c" + i,
+                                    Map.of(),
+                                    "",
+                                    Bytes.of(new byte[] {1}));
+                    threads.execute(() -> api.files().create(spec));
                 }
             }
             run.belt(0, "events", "--since", "1h", "--until", "0s");

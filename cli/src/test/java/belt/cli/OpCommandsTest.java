@@ -7,6 +7,7 @@ import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
 import belt.client.TaskSummary;
 import belt.model.Availability;
+import belt.model.UpdateStatus;
 import belt.model.state.OperationRecord;
 import java.util.Collections;
 import java.util.List;
@@ -69,8 +70,13 @@ class OpCommandsTest {
 
             assertThat(cluster.belt("op cancel service/web").err)
                     .contains("belt op attach service/web");
-            assertThat(cluster.api().services().require("web").updateState())
-                    .startsWith("rollback");
+            assertThat(
+                            cluster.api()
+                                    .services()
+                                    .require("web")
+                                    .updateStatus()
+                                    .filter(UpdateStatus::isRollback))
+                    .isPresent();
             cluster.await(
                     "the way back", () -> images(cluster).equals(Collections.nCopies(5, "hello")));
             cluster.belt("service rm web");

@@ -102,13 +102,7 @@ class OtherClientsIT {
                 .containsKeys("team", "belt.groups.rules");
         assertThat(cluster.labels("node4")).containsOnlyKeys("team", "belt.builder");
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");
-        assertThat(
-                        cluster.api()
-                                .services()
-                                .require("shop_web")
-                                .spec()
-                                .number("Mode", "Replicated", "Replicas"))
-                .isEqualTo(2);
+        assertThat(cluster.api().services().require("shop_web").spec().replicas()).isEqualTo(2);
         assertThat(labels("shop_db")).containsEntry("belt.claims", "shop_data,more");
     }
 

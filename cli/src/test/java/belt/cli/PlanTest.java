@@ -76,14 +76,14 @@ class PlanTest {
                 .isEqualTo(
                         """
                         ~ service web
-                          - TaskTemplate.ContainerSpec.Image: hello:1
-                          + TaskTemplate.ContainerSpec.Image: hello:2
+                          - image: hello:1
+                          + image: hello:2
                         """);
         run.belt(0, "service", "scale", "--plan", "web=4");
         assertThat(run.out).isEqualTo("~ service web  replicas 2 → 4\n");
         run.belt(0, "node", "update", "--availability", "drain", "--plan", "node2");
         assertThat(run.out)
-                .isEqualTo("~ node node2\n  - Availability: active\n  + Availability: drain\n");
+                .isEqualTo("~ node node2\n  - availability: active\n  + availability: drain\n");
         run.belt(5, "service", "rm", "--plan", "web", "nosuch");
         run.belt(0, "machine", "stop", "--plan", "node[2:3]");
         assertThat(run.out).isEqualTo("~ machine node2  stop\n= machine node3  is stopped\n");
@@ -95,7 +95,7 @@ class PlanTest {
         run.belt(0, "service", "update", "web", "--image", "hello:2", "--plan", "-o", "json");
         assertThat(run.out)
                 .contains("\"action\": \"change\"", "\"what\": \"service\"", "\"name\": \"web\"")
-                .contains("+ TaskTemplate.ContainerSpec.Image: hello:2");
+                .contains("+ image: hello:2");
         run.belt(0, "create", "512mb", "web9", "--plan", "-o", "jsonpath=[0].action");
         assertThat(run.out).isEqualTo("create\n");
         assertThat(run.err).contains("no cost");

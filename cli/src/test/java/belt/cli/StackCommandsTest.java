@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTasks;
+import belt.model.UpdateStatus;
 import belt.operations.diagnosis.why.Explainer;
 import belt.operations.workspace.state.Workspace;
 import java.io.IOException;
@@ -118,12 +118,7 @@ class StackCommandsTest {
                     folder.resolve("shop.yaml"),
                     "services: {api: {image: hello, command: " + words + "}}\n");
             run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
-            assertThat(
-                            api.services()
-                                    .require("shop_api")
-                                    .spec()
-                                    .texts(ServiceField.container("Args")))
-                    .hasToString(words);
+            assertThat(api.services().require("shop_api").spec().command()).hasToString(words);
         }
     }
 
@@ -142,7 +137,8 @@ class StackCommandsTest {
 
         failing.lift();
         world.served().nodes().awaitRunning("shop_api", 1);
-        assertThat(api.services().require("shop_api").updateState()).isEqualTo("paused");
+        assertThat(api.services().require("shop_api").updateStatus().map(UpdateStatus::state))
+                .contains(UpdateStatus.State.PAUSED);
         run.belt(0, "stack", "deploy", "-c", "shop.yaml", "shop");
     }
 

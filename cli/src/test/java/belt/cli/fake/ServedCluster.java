@@ -70,7 +70,7 @@ public final class ServedCluster implements AutoCloseable {
     private static boolean rests(ClusterClient api, ServiceSummary service) {
         List<String> id = List.of(service.id());
         long wanted =
-                service.mode().equals("global")
+                service.spec().global()
                         ? api.nodes().list().stream()
                                 .filter(node -> node.availability() == Availability.ACTIVE)
                                 .count()

@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.ClaimLabel;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
 import java.util.List;
@@ -37,12 +38,12 @@ public record ClaimSummary(
 
     /// Whether tasks of a service stay with this volume.
     public boolean holds(ServiceSummary service) {
-        return !service.mode().startsWith("global")
+        return !service.spec().mode().isPerNode()
                 && Stream.concat(
                                 ClaimLabel.written(service.labels()).stream(),
-                                service.spec().objects(ServiceField.container("Mounts")).stream()
-                                        .filter(mount -> mount.text("Type").equals("volume"))
-                                        .map(mount -> mount.text("Source")))
+                                service.spec().container().mounts().stream()
+                                        .filter(mount -> mount.type().equals("volume"))
+                                        .map(Mount::source))
                         .anyMatch(name -> ClaimLabel.matches(name, service.name(), volume));
     }
 

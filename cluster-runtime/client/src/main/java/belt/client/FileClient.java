@@ -23,26 +23,10 @@ public final class FileClient {
         return api.getList(kind.path()).stream().map(file -> SharedFile.of(kind, file)).toList();
     }
 
-    /// @param spec in the API's form
-    /// @return the new secret's or config's id
-    public String create(SharedFile.Kind kind, JsonObject spec) {
-        return api.object(api.post(kind.path() + "/create", spec)).text("ID");
-    }
-
-    /// Sets a file's labels. The API refuses a changed content.
-    ///
-    /// @param spec in the API's form, with the same content
-    public void update(SharedFile seen, JsonObject spec) {
-        api.post(
-                seen.kind().path() + "/" + word(seen.id()) + "/update?version=" + seen.version(),
-                spec);
-    }
-
     /// Whether a secret or config has this content. Changes nothing: a secret is sent as an update of a version that never exists, and the
     /// cluster compares the content before the version.
-    ///
-    /// @param data in Base64
-    public boolean hasContent(SharedFile file, String data) {
+    public boolean hasContent(SharedFile file, Bytes content) {
+        String data = Base64.getEncoder().encodeToString(content.toArray());
         if (file.kind() == SharedFile.Kind.CONFIG) {
             return file.data().equals(data);
         }
@@ -76,10 +60,6 @@ public final class FileClient {
                         SpecCodec.file(seen.kind().fileKind()),
                         seen.document().object("Spec"),
                         change));
-    }
-
-    public boolean hasContent(SharedFile file, Bytes content) {
-        return hasContent(file, Base64.getEncoder().encodeToString(content.toArray()));
     }
 
     public void remove(SharedFile.Kind kind, String id) {

@@ -1,6 +1,17 @@
 package belt.client;
 
+import belt.model.Edit;
+import belt.model.FileKind;
+import belt.model.NodeId;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.spec.json.SpecCodec;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A change of the cluster that somebody asked for.
@@ -11,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param kind of the object: `service`, `node`, `network`, `secret`, `config`, `cluster`
 /// @param id of the object; empty if it is not kept
 /// @param name of the object
-/// @param before its spec, in the form in which it is sent; null for a creation
-/// @param after likewise; null for a removal. Both are null where they were too large to be kept
+/// @param edit the specs before and after; {@link Edit.OfLarge} also for a kind that this version does not know
+/// @param document the API's whole object
 public record HistoryEntry(
         long number,
         Instant at,
@@ -21,8 +32,8 @@ public record HistoryEntry(
         String kind,
         String id,
         String name,
-        @Nullable JsonObject before,
-        @Nullable JsonObject after) {
+        Edit edit,
+        JsonObject document) {
     static HistoryEntry of(JsonObject entry) {
         return new HistoryEntry(
                 entry.number("Number"),
@@ -32,14 +43,101 @@ public record HistoryEntry(
                 entry.text("Kind"),
                 entry.text("ID"),
                 entry.text("Name"),
-                entry.has("Before") ? entry.object("Before") : null,
-                entry.has("After") ? entry.object("After") : null);
+                edit(entry),
+                entry);
+    }
+
+    private static Edit edit(JsonObject entry) {
+        String kind = entry.text("Kind");
+        String id = entry.text("ID");
+        String name = entry.text("Name");
+        if (!entry.has("Before") && !entry.has("After")) {
+            return new Edit.OfLarge(kind, name);
+        }
+        return switch (kind) {
+            case "service" ->
+                    new Edit.OfService(
+                            new ServiceId(id),
+                            spec(SpecCodec.SERVICE, entry, "Before"),
+                            spec(SpecCodec.SERVICE, entry, "After"));
+            case "node" ->
+                    new Edit.OfNode(
+                            new NodeId(id),
+                            name,
+                            spec(SpecCodec.NODE, entry, "Before"),
+                            spec(SpecCodec.NODE, entry, "After"));
+            case "network" ->
+                    new Edit.OfNetwork(
+                            id,
+                            spec(SpecCodec.NETWORK, entry, "Before"),
+                            spec(SpecCodec.NETWORK, entry, "After"));
+            case "secret", "config" ->
+                    new Edit.OfFile(
+                            kind.equals("secret") ? FileKind.SECRET : FileKind.CONFIG,
+                            id,
+                            name,
+                            labels(entry, "Before"),
+                            labels(entry, "After"));
+            case "cluster" ->
+                    new Edit.OfCluster(
+                            Specs.decode(SpecCodec.CLUSTER, entry.object("Before")),
+                            Specs.decode(SpecCodec.CLUSTER, entry.object("After")));
+            default -> new Edit.OfLarge(kind, name);
+        };
+    }
+
+    private static <T> @Nullable T spec(SpecCodec<T> codec, JsonObject entry, String member) {
+        return entry.has(member) ? Specs.decode(codec, entry.object(member)) : null;
+    }
+
+    private static Edit.@Nullable Labels labels(JsonObject entry, String member) {
+        return entry.has(member) ? new Edit.Labels(entry.textMap(member, "Labels")) : null;
+    }
+
+    public boolean isCreation() {
+        return !document.has("Before") && document.has("After");
+    }
+
+    public boolean isRemoval() {
+        return document.has("Before") && !document.has("After");
+    }
+
+    /// Older managers also recorded requests that changed nothing.
+    public boolean isUnchanged() {
+        return document.has("Before")
+                && Objects.equals(document.find("Before"), document.find("After"));
+    }
+
+    /// Whether a service still has the spec that this change stored, including members that this version does not know.
+    /// The replicas of an autoscaled service are ignored.
+    public boolean isCurrent(ServiceSummary service) {
+        if (!(edit instanceof Edit.OfService(_, _, ServiceSpec after)) || after == null) {
+            return false;
+        }
+        return document.object("After")
+                .equals(
+                        Specs.update(
+                                SpecCodec.SERVICE,
+                                service.storedSpec(),
+                                now ->
+                                        now.replicas() > 0 && now.autoscale().isPresent()
+                                                ? now.withReplicas(after.replicas())
+                                                : now));
+    }
+
+    /// The specs as the API sent them, under `before` and `after`, for structured output.
+    public Map<String, Object> specsAsData() {
+        var data = new LinkedHashMap<String, Object>();
+        for (String member : List.of("Before", "After")) {
+            if (document.has(member)) {
+                data.put(member.toLowerCase(Locale.ROOT), document.object(member).members());
+            }
+        }
+        return data;
     }
 
     /// `create`, `update`, `remove`.
     public String action() {
-        return before == null && after != null
-                ? "create"
-                : after == null && before != null ? "remove" : "update";
+        return isCreation() ? "create" : isRemoval() ? "remove" : "update";
     }
 }

@@ -45,7 +45,7 @@ public final class ImageClient {
 
     /// The registry's data of an image: its digest and platforms.
     ///
-    /// @param login as in {@link ServiceClient#create(JsonObject, Secret)}
+    /// @param login as in {@link ServiceClient#create(belt.model.ServiceSpec, Secret)}
     public ImageDistribution distribution(String image, Secret login) {
         String path = "/distribution/" + word(image).replace("%2F", "/") + "/json";
         return ImageDistribution.of(

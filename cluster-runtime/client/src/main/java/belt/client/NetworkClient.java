@@ -19,12 +19,6 @@ public final class NetworkClient {
         return api.getList("/networks").stream().map(NetworkSummary::of).toList();
     }
 
-    /// @param body in the API's form
-    /// @return the new network's id
-    public String create(JsonObject body) {
-        return api.object(api.post("/networks/create", body)).text("Id");
-    }
-
     /// @return the new network's id
     public String create(NetworkSpec spec) {
         return api.object(api.post("/networks/create", Specs.encode(SpecCodec.NETWORK, spec)))

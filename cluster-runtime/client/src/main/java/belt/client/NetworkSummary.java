@@ -18,7 +18,8 @@ public record NetworkSummary(
         String scope,
         String driver,
         Map<String, String> labels,
-        JsonObject document) {
+        JsonObject document)
+        implements ServiceResource {
     /// The scope of networks that tasks on all nodes can share.
     public static final String SWARM = "swarm";
 

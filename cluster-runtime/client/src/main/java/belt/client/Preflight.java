@@ -38,6 +38,17 @@ public final class Preflight {
         }
     }
 
+    /// Checks an update. If this version would reject the stored spec too, the manager has other rules, and only it
+    /// can decide.
+    public static void checkUpdate(ServiceSpec stored, ServiceSpec wanted) {
+        try {
+            check(stored);
+        } catch (BeltException _) {
+            return;
+        }
+        check(wanted);
+    }
+
     public static void check(NetworkSpec spec) {
         check(SpecCodec.NETWORK, spec, NetworkCheck::check);
     }

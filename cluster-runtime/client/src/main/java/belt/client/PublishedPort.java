@@ -55,26 +55,6 @@ public record PublishedPort(int published, int target, String protocol, boolean 
                 port.text("PublishMode").equals("host"));
     }
 
-    /// The API's form.
-    public JsonObject json() {
-        JsonObject object = JsonObject.empty().put(protocol, "Protocol");
-        object.put((long) target, "TargetPort");
-        if (published > 0) {
-            object.put((long) published, "PublishedPort");
-        }
-        return object.put(host ? "host" : "ingress", "PublishMode");
-    }
-
-    /// The published ports of a spec.
-    public static List<PublishedPort> in(JsonObject spec) {
-        return spec.objects("EndpointSpec", "Ports").stream().map(PublishedPort::of).toList();
-    }
-
-    /// Replaces the published ports of a spec.
-    public static JsonObject put(List<PublishedPort> ports, JsonObject spec) {
-        return spec.put(ports.stream().map(PublishedPort::json).toList(), "EndpointSpec", "Ports");
-    }
-
     public static PublishedPort of(PortConfig port) {
         return new PublishedPort(
                 port.published(),

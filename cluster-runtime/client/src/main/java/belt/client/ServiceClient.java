@@ -61,38 +61,6 @@ public final class ServiceClient {
         return api.getObject("/services/" + word(name) + "?insertDefaults=true");
     }
 
-    /// @param spec in the API's form
-    /// @return the new service's id
-    public String create(JsonObject spec) {
-        return create(spec, NO_LOGIN);
-    }
-
-    /// @param login the nodes' credentials for the image's registry, as in the API's `X-Registry-Auth`; empty for none
-    public String create(JsonObject spec, Secret login) {
-        return api.object(
-                        api.send("POST", "/services/create", spec.bytes(), registryAuth(login))
-                                .body())
-                .text("ID");
-    }
-
-    /// Changes a service like {@link NodeClient#change} changes a node.
-    ///
-    /// @param name id, name, or id prefix
-    /// @return the service before the change
-    public ServiceSummary change(String name, UnaryOperator<JsonObject> change) {
-        return change(name, change, NO_LOGIN);
-    }
-
-    /// @param login as in {@link #create(JsonObject, Secret)}; if empty, the service keeps its credentials
-    public ServiceSummary change(String name, UnaryOperator<JsonObject> change, Secret login) {
-        return retried(() -> {
-            ServiceSummary seen = require(name);
-            byte[] spec = change.apply(seen.spec()).bytes();
-            api.send("POST", servicePath(seen), spec, registryAuth(login));
-            return seen;
-        });
-    }
-
     /// @return the new service's id
     public String create(ServiceSpec spec) {
         return create(spec, NO_LOGIN);
@@ -101,7 +69,9 @@ public final class ServiceClient {
     /// @param login the nodes' credentials for the image's registry, as in the API's `X-Registry-Auth`; empty for none
     public String create(ServiceSpec spec, Secret login) {
         requireSupport(spec);
-        return create(Specs.encode(SpecCodec.SERVICE, spec), login);
+        byte[] body = Specs.encode(SpecCodec.SERVICE, spec).bytes();
+        return api.object(api.send("POST", "/services/create", body, registryAuth(login)).body())
+                .text("ID");
     }
 
     /// Reads a service's spec, changes it and writes it back, and retries on a version conflict. Settings that this
@@ -109,25 +79,52 @@ public final class ServiceClient {
     ///
     /// @param name id, name, or id prefix
     /// @return the service before the change
-    public ServiceSummary changeTyped(String name, UnaryOperator<ServiceSpec> change) {
-        return changeTyped(name, change, NO_LOGIN);
+    public ServiceSummary change(String name, UnaryOperator<ServiceSpec> change) {
+        return change(name, change, NO_LOGIN);
     }
 
     /// @param login as in {@link #create(ServiceSpec, Secret)}; if empty, the service keeps its credentials
-    public ServiceSummary changeTyped(
-            String name, UnaryOperator<ServiceSpec> change, Secret login) {
-        return change(
-                name,
-                stored ->
-                        Specs.update(
-                                SpecCodec.SERVICE,
-                                stored,
-                                live -> {
-                                    ServiceSpec changed = change.apply(live);
-                                    requireSupport(changed);
-                                    return changed;
-                                }),
-                login);
+    public ServiceSummary change(String name, UnaryOperator<ServiceSpec> change, Secret login) {
+        return retried(() -> {
+            ServiceSummary seen = require(name);
+            ServiceSpec changed = change.apply(seen.spec());
+            requireSupport(changed);
+            byte[] body = Specs.update(SpecCodec.SERVICE, seen.storedSpec(), _ -> changed).bytes();
+            api.send("POST", servicePath(seen), body, registryAuth(login));
+            return seen;
+        });
+    }
+
+    /// Undoes a recorded change of a service, including settings that this version does not know.
+    ///
+    /// @return false, without a change, if an updated service was changed again
+    public boolean revert(HistoryEntry entry) {
+        JsonObject before = entry.document().object("Before");
+        if (entry.isCreation()) {
+            remove(entry.name());
+            return true;
+        }
+        if (entry.isRemoval()) {
+            api.post("/services/create", before);
+            return true;
+        }
+        return retried(() -> {
+            ServiceSummary seen = require(entry.name());
+            if (!entry.isCurrent(seen)) {
+                return false;
+            }
+            boolean scaledSince = !seen.storedSpec().equals(entry.document().object("After"));
+            api.post(
+                    servicePath(seen),
+                    Specs.update(
+                            SpecCodec.SERVICE,
+                            before,
+                            spec ->
+                                    scaledSince
+                                            ? spec.keepingScaled(seen.spec().replicas())
+                                            : spec));
+            return true;
+        });
     }
 
     /// Rejects a spec with settings that the leader would ignore. Sends no request unless it has recent settings.
@@ -153,7 +150,7 @@ public final class ServiceClient {
 
     /// Reverts a service to its spec before the last update.
     public void rollback(ServiceSummary seen) {
-        api.post(servicePath(seen) + "&rollback=previous", seen.spec());
+        api.post(servicePath(seen) + "&rollback=previous", seen.storedSpec());
     }
 
     private static String servicePath(ServiceSummary seen) {

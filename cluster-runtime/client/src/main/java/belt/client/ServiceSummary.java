@@ -5,7 +5,6 @@ import belt.model.NetworkAttachment;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
-import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
@@ -19,7 +18,7 @@ import java.util.Optional;
 /// @param id its id
 /// @param version of the object, for updates
 /// @param name its name
-/// @param mode `replicated`, `global`, `replicated-job`, `global-job`
+/// @param mode for display: `replicated`, `global`, `replicated-job`, `global-job`
 /// @param image empty for plain processes
 /// @param running running tasks; only in lists
 /// @param desired desired number of running tasks: from the spec, or in lists as the managers count; otherwise 0 for
@@ -35,87 +34,31 @@ public record ServiceSummary(
         long running,
         long desired,
         List<PublishedPort> ports,
-        ServiceSpec typedSpec,
+        ServiceSpec spec,
         JsonObject document) {
     public ServiceSummary {
         ports = List.copyOf(ports);
     }
 
-    public ServiceSummary(
-            String id,
-            long version,
-            String name,
-            String mode,
-            String image,
-            long running,
-            long desired,
-            List<PublishedPort> ports,
-            JsonObject document) {
-        this(
-                id,
-                version,
-                name,
-                mode,
-                image,
-                running,
-                desired,
-                ports,
-                Specs.decode(SpecCodec.SERVICE, document.object("Spec")),
-                document);
-    }
-
     /// Decodes a service object of the API.
     public static ServiceSummary of(JsonObject service) {
+        ServiceSpec spec = Specs.decode(SpecCodec.SERVICE, service.object("Spec"));
         boolean counted = service.has("ServiceStatus");
         return new ServiceSummary(
                 service.text("ID"),
                 service.number("Version", "Index"),
-                service.text("Spec", "Name"),
-                mode(service),
-                new ServiceDocument(service.object("Spec")).image(),
+                spec.name(),
+                spec.mode().word(),
+                spec.image(),
                 service.number("ServiceStatus", "RunningTasks"),
-                counted
-                        ? service.number("ServiceStatus", "DesiredTasks")
-                        : service.number("Spec", "Mode", "Replicated", "Replicas"),
+                counted ? service.number("ServiceStatus", "DesiredTasks") : spec.replicas(),
                 service.objects("Endpoint", "Ports").stream().map(PublishedPort::of).toList(),
+                spec,
                 service);
     }
 
-    private static String mode(JsonObject service) {
-        JsonObject mode = service.object("Spec", "Mode");
-        return mode.has("Global")
-                ? "global"
-                : mode.has("ReplicatedJob")
-                        ? "replicated-job"
-                        : mode.has("GlobalJob") ? "global-job" : "replicated";
-    }
-
-    /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
-    public static String describeMode(JsonObject spec) {
-        JsonObject mode = spec.object("Mode");
-        if (spec.has("Labels", Schedule.CRON)) {
-            return (mode.has("GlobalJob") ? "a job on every node" : "a job")
-                    + " with the schedule "
-                    + spec.text("Labels", Schedule.CRON);
-        }
-        if (mode.has("Global") || mode.has("GlobalJob")) {
-            return mode.has("Global") ? "one on every node" : "a job, once on every node";
-        }
-        Optional<Autoscale> scale = new ServiceDocument(spec).autoscale();
-        if (scale.isPresent()) {
-            return scale.get().range() + " replicas by load";
-        }
-        boolean job = mode.has("ReplicatedJob");
-        String[] path =
-                job
-                        ? new String[] {"ReplicatedJob", "TotalCompletions"}
-                        : new String[] {"Replicated", "Replicas"};
-        int count = mode.has(path) ? (int) mode.number(path) : 1;
-        return job ? "a job, " + Words.count(count, "run") : Words.count(count, "replica");
-    }
-
     public boolean isJob() {
-        return mode.endsWith("-job");
+        return spec.job();
     }
 
     /// When it runs, if it is a job that has a schedule.
@@ -125,16 +68,15 @@ public record ServiceSummary(
 
     /// Whether it has a schedule, and its first time has not come yet.
     public boolean awaitsFirstRun() {
-        return schedule().isPresent() && document.number("JobStatus", "JobIteration", "Index") == 0;
+        return schedule().isPresent() && jobIteration() == 0;
     }
 
     /// Tasks that still have to start, or, for a job, to complete. Only in lists.
     public long missing() {
-        return switch (mode) {
-            case "replicated-job", "global-job" ->
-                    awaitsFirstRun() ? 0 : completions() - completed();
-            default -> Math.max(0, desired - running);
-        };
+        if (!isJob()) {
+            return Math.max(0, desired - running);
+        }
+        return awaitsFirstRun() ? 0 : completions() - completed();
     }
 
     /// Completed tasks of a job. Only in lists.
@@ -144,39 +86,29 @@ public record ServiceSummary(
 
     /// Tasks of a job that have to complete.
     public long completions() {
-        if (mode.equals("global-job")) {
-            return desired + completed();
+        if (spec.mode() instanceof ServiceMode.ReplicatedJob job) {
+            return job.totalCompletions();
         }
-        String[] wanted = {"Spec", "Mode", "ReplicatedJob", "TotalCompletions"};
-        return document.has(wanted) ? document.number(wanted) : 1;
+        return isJob() ? desired + completed() : 1;
     }
 
-    /// The spec, for changes that are sent back.
-    public JsonObject spec() {
+    /// The spec with the members that this version does not know.
+    JsonObject storedSpec() {
         return document.object("Spec");
     }
 
     public Map<String, String> labels() {
-        return document.textMap("Spec", "Labels");
+        return spec.labels();
     }
 
     /// Whether its tasks are plain processes.
     public boolean exec() {
-        return new ServiceDocument(spec()).exec();
-    }
-
-    /// The state of the last update: `updating`, `paused`, `completed`, `rollback_…`; empty if there was none.
-    public String updateState() {
-        return document.text("UpdateStatus", "State");
-    }
-
-    public String updateMessage() {
-        return document.text("UpdateStatus", "Message");
+        return spec.exec();
     }
 
     /// Whether its tasks are too many to be read at once.
     public boolean isLarge() {
-        return mode().equals("replicated") && Math.max(desired(), running()) > 5_000;
+        return spec.replicated() && Math.max(desired(), running()) > 5_000;
     }
 
     /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.

@@ -21,7 +21,8 @@ public record SharedFile(
         String name,
         Map<String, String> labels,
         String data,
-        JsonObject document) {
+        JsonObject document)
+        implements ServiceResource {
     /// The API's kinds, each under its own path.
     public enum Kind {
         SECRET("secret", 500),

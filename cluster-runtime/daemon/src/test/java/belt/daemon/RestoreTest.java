@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.SessionMessage;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.daemon.membership.LocalState;
@@ -18,6 +17,8 @@ import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.store.View;
 import java.util.List;
 import java.util.Map;
@@ -75,15 +76,19 @@ class RestoreTest {
         one.init();
         one.api().nodes().change(one.id(), spec -> spec.withAvailability(Availability.PAUSE));
         for (String job : List.of("migrate", "report")) {
-            one.api().services().create(spec(job, "ReplicatedJob"));
+            one.api()
+                    .services()
+                    .create(
+                            ServiceSpec.ofImage(job, "hello")
+                                    .withMode(new ServiceMode.ReplicatedJob(1, 1)));
         }
-        one.api().services().create(spec("belt-autoscale", "Replicated"));
-        one.api().services().create(spec("web", "Replicated"));
+        one.api().services().create(ServiceSpec.ofImage("belt-autoscale", "hello"));
+        one.api().services().create(ServiceSpec.ofImage("web", "hello"));
         TestNode trial = cluster.add();
         trial.api().cluster().restore(one.api().cluster().backup(), true);
         ClusterClient api = trial.api();
 
-        api.services().change("report", spec -> spec.put(1, "TaskTemplate", "ForceUpdate"));
+        api.services().change("report", ServiceSpec::forceUpdated);
         Await.until(
                 "the service and the forced run start",
                 () -> withTasks(api).containsAll(List.of("web", "report")));
@@ -106,13 +111,6 @@ class RestoreTest {
 
     private static String incarnation(TestNode node) {
         return node.manager().store().read(View::restore).orElseThrow().incarnation();
-    }
-
-    private static JsonObject spec(String name, String mode) {
-        return JsonObject.empty()
-                .put(name, "Name")
-                .put("hello", "TaskTemplate", "ContainerSpec", "Image")
-                .put(JsonObject.empty(), "Mode", mode);
     }
 
     private static List<String> withTasks(ClusterClient api) {

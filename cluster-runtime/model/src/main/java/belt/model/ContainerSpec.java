@@ -117,5 +117,17 @@ public record ContainerSpec(
             search = List.copyOf(search);
             options = List.copyOf(options);
         }
+
+        public Dns withNameservers(List<String> other) {
+            return new Dns(other, search, options);
+        }
+
+        public Dns withSearch(List<String> other) {
+            return new Dns(nameservers, other, options);
+        }
+
+        public Dns withOptions(List<String> other) {
+            return new Dns(nameservers, search, other);
+        }
     }
 }

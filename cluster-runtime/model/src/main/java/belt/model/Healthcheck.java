@@ -19,4 +19,28 @@ public record Healthcheck(
     public Healthcheck {
         test = List.copyOf(test);
     }
+
+    public Healthcheck withTest(List<String> other) {
+        return new Healthcheck(other, interval, timeout, startPeriod, startInterval, retries);
+    }
+
+    public Healthcheck withInterval(Duration other) {
+        return new Healthcheck(test, other, timeout, startPeriod, startInterval, retries);
+    }
+
+    public Healthcheck withTimeout(Duration other) {
+        return new Healthcheck(test, interval, other, startPeriod, startInterval, retries);
+    }
+
+    public Healthcheck withStartPeriod(Duration other) {
+        return new Healthcheck(test, interval, timeout, other, startInterval, retries);
+    }
+
+    public Healthcheck withStartInterval(Duration other) {
+        return new Healthcheck(test, interval, timeout, startPeriod, other, retries);
+    }
+
+    public Healthcheck withRetries(long other) {
+        return new Healthcheck(test, interval, timeout, startPeriod, startInterval, other);
+    }
 }

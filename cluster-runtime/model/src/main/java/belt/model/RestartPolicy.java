@@ -29,4 +29,20 @@ public record RestartPolicy(
     public boolean isNever() {
         return condition == RestartCondition.NONE;
     }
+
+    public RestartPolicy withCondition(@Nullable RestartCondition other) {
+        return new RestartPolicy(other, delay, maxAttempts, window);
+    }
+
+    public RestartPolicy withDelay(@Nullable Duration other) {
+        return new RestartPolicy(condition, other, maxAttempts, window);
+    }
+
+    public RestartPolicy withMaxAttempts(long other) {
+        return new RestartPolicy(condition, delay, other, window);
+    }
+
+    public RestartPolicy withWindow(@Nullable Duration other) {
+        return new RestartPolicy(condition, delay, maxAttempts, other);
+    }
 }

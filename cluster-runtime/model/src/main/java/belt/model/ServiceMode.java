@@ -24,4 +24,9 @@ public sealed interface ServiceMode {
     default boolean isJob() {
         return this instanceof ReplicatedJob || this instanceof GlobalJob;
     }
+
+    /// Docker's name: `replicated`, `global`, `replicated-job` or `global-job`.
+    default String word() {
+        return (isPerNode() ? "global" : "replicated") + (isJob() ? "-job" : "");
+    }
 }

@@ -158,4 +158,8 @@ public record TaskSpec(
                 networks,
                 other);
     }
+
+    public LogDriver logDriverOrDefault() {
+        return logDriver == null ? LogDriver.DEFAULT : logDriver;
+    }
 }

@@ -29,4 +29,28 @@ public record UpdateConfig(
     public UpdateOrder orderOrDefault() {
         return order == null ? UpdateOrder.STOP_FIRST : order;
     }
+
+    public UpdateConfig withParallelism(long other) {
+        return new UpdateConfig(other, delay, failureAction, monitor, maxFailureRatio, order);
+    }
+
+    public UpdateConfig withDelay(Duration other) {
+        return new UpdateConfig(parallelism, other, failureAction, monitor, maxFailureRatio, order);
+    }
+
+    public UpdateConfig withFailureAction(@Nullable FailureAction other) {
+        return new UpdateConfig(parallelism, delay, other, monitor, maxFailureRatio, order);
+    }
+
+    public UpdateConfig withMonitor(@Nullable Duration other) {
+        return new UpdateConfig(parallelism, delay, failureAction, other, maxFailureRatio, order);
+    }
+
+    public UpdateConfig withMaxFailureRatio(double other) {
+        return new UpdateConfig(parallelism, delay, failureAction, monitor, other, order);
+    }
+
+    public UpdateConfig withOrder(@Nullable UpdateOrder other) {
+        return new UpdateConfig(parallelism, delay, failureAction, monitor, maxFailureRatio, other);
+    }
 }

@@ -15,4 +15,18 @@ public record UpdateStatus(
         ROLLBACK_PAUSED,
         ROLLBACK_COMPLETED
     }
+
+    public boolean isPaused() {
+        return state == State.PAUSED || state == State.ROLLBACK_PAUSED;
+    }
+
+    public boolean isCompleted() {
+        return state == State.COMPLETED || state == State.ROLLBACK_COMPLETED;
+    }
+
+    public boolean isRollback() {
+        return state == State.ROLLBACK_STARTED
+                || state == State.ROLLBACK_PAUSED
+                || state == State.ROLLBACK_COMPLETED;
+    }
 }

@@ -39,7 +39,8 @@ public final class ServiceDefaults {
         return task.withContainer(container(task.container())).withRestart(restart(task.restart()));
     }
 
-    private static RestartPolicy restart(RestartPolicy policy) {
+    /// The policy with its defaults spelled out.
+    public static RestartPolicy restart(RestartPolicy policy) {
         return policy.equals(RestartPolicy.DEFAULT)
                 ? new RestartPolicy(RestartCondition.ANY, RESTART_DELAY, 0, null)
                 : new RestartPolicy(
@@ -49,7 +50,8 @@ public final class ServiceDefaults {
                         policy.window());
     }
 
-    private static UpdateConfig update(@Nullable UpdateConfig config) {
+    /// The update or rollback settings with their defaults spelled out.
+    public static UpdateConfig update(@Nullable UpdateConfig config) {
         UpdateConfig base = config == null ? UpdateConfig.DEFAULT : config;
         return new UpdateConfig(
                 base.parallelism(),
@@ -88,7 +90,7 @@ public final class ServiceDefaults {
                         task.withForceUpdate(0)
                                 .withPlacement(task.placement().withPlatforms(List.of()))
                                 .withRestart(normalize(task.restart()))
-                                .withLogDriver(unless(logging, new LogDriver("", Map.of())))
+                                .withLogDriver(unless(logging, LogDriver.DEFAULT))
                                 .withNetworks(
                                         task.networks().stream()
                                                 .sorted(

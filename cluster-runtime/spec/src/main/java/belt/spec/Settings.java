@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.spec.SpecChanges.Setting;
-import belt.spec.json.Words;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -98,9 +97,15 @@ final class Settings {
         return flat.settings;
     }
 
+    static List<Setting> ofLabels(Map<String, String> labels) {
+        var flat = new Settings();
+        flat.add("labels", labels);
+        return flat.settings;
+    }
+
     private void add(String label, @Nullable Object value) {
         if (value instanceof ServiceMode mode) {
-            addText(label, Words.of(mode));
+            addText(label, mode.word());
             addComponents("deploy.", (Record) mode);
         } else if (value instanceof Record record) {
             addComponents(label + ".", record);
@@ -149,7 +154,7 @@ final class Settings {
     /// Never rounds, because the texts are compared.
     private static String scalar(String label, Object value) {
         if (value instanceof Enum<?> constant) {
-            return Words.dashed(constant);
+            return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
         if (value instanceof Duration duration) {
             return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);

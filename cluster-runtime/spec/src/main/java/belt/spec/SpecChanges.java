@@ -1,6 +1,7 @@
 package belt.spec;
 
 import belt.model.ClusterSpec;
+import belt.model.Edit;
 import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
@@ -29,6 +30,24 @@ public record SpecChanges(List<Setting> removed, List<Setting> added) {
 
     public static SpecChanges between(ClusterSpec before, ClusterSpec after) {
         return of(Settings.ofRecord(before), Settings.ofRecord(after));
+    }
+
+    /// The changes of a history entry; none for a creation or a removal.
+    public static SpecChanges of(Edit edit) {
+        return switch (edit) {
+            case Edit.OfService(_, var before, var after) when before != null && after != null ->
+                    between(before, after);
+            case Edit.OfNode(_, _, var before, var after) when before != null && after != null ->
+                    between(before, after);
+            case Edit.OfFile(_, _, _, var before, var after) when before != null && after != null ->
+                    of(Settings.ofLabels(before.values()), Settings.ofLabels(after.values()));
+            case Edit.OfCluster(var before, var after) -> between(before, after);
+            default -> new SpecChanges(List.of(), List.of());
+        };
+    }
+
+    public SpecChanges reversed() {
+        return new SpecChanges(added, removed);
     }
 
     private static SpecChanges of(List<Setting> before, List<Setting> after) {

@@ -30,7 +30,7 @@ public final class ClusterChanges {
     void updateService(String id, ClusterFile.Service wanted) throws InterruptedException {
         ClusterClient manager = manager();
         manager.services()
-                .changeTyped(
+                .change(
                         id,
                         spec ->
                                 ResourceKind.withFileIds(
@@ -39,7 +39,7 @@ public final class ClusterChanges {
 
     /// @param ports as {@link PublishedPort#key} writes them
     void releasePorts(String id, List<String> ports) throws InterruptedException {
-        manager().services().changeTyped(id, spec -> PortOwners.without(spec, ports));
+        manager().services().change(id, spec -> PortOwners.without(spec, ports));
     }
 
     void removeService(String id) throws InterruptedException {

@@ -152,7 +152,7 @@ final class ControllerService {
         if (manager.services().find(GroupLabels.SERVICE).isEmpty()) {
             manager.services().create(spec(secret));
         } else {
-            manager.services().changeTyped(GroupLabels.SERVICE, _ -> spec(secret));
+            manager.services().change(GroupLabels.SERVICE, _ -> spec(secret));
         }
         removeSecrets(manager, secret);
     }

@@ -134,7 +134,7 @@ public record StateReader(
         var services = new HashMap<String, CurrentState.PresentService>();
         List<ServiceSummary> all = manager.services().list();
         var networks = new HashMap<String, String>();
-        if (all.stream().anyMatch(each -> !each.typedSpec().task().networks().isEmpty())) {
+        if (all.stream().anyMatch(each -> !each.spec().task().networks().isEmpty())) {
             manager.networks().list().forEach(each -> networks.put(each.id(), each.name()));
         }
         for (ServiceSummary service : all) {
@@ -142,7 +142,7 @@ public record StateReader(
                     service.name(),
                     new CurrentState.PresentService(
                             service.id(),
-                            service.typedSpec().withNetworkNames(networks),
+                            service.spec().withNetworkNames(networks),
                             service.running(),
                             service.running() + service.missing()));
         }

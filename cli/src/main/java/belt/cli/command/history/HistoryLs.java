@@ -7,10 +7,10 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.HistoryEntry;
-import belt.client.JsonObject;
 import belt.core.Durations;
 import belt.core.Words;
 import belt.operations.access.api.SpecDiff;
+import belt.spec.SpecChanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -68,23 +68,15 @@ final class HistoryLs implements Command {
         return Durations.text(Duration.between(at, now.isBefore(at) ? at : now));
     }
 
-    /// `service web: Mode.Replicated.Replicas: 4`, or how many settings were changed.
+    /// `service web: deploy.replicas: 4`, or how many settings were changed.
     private static String what(HistoryEntry entry) {
         String object = entry.kind() + " " + entry.name();
-        JsonObject before = entry.before();
-        JsonObject after = entry.after();
-        if (before == null || after == null) {
-            String past =
-                    switch (entry.action()) {
-                        case "create" -> " created";
-                        case "remove" -> " removed";
-                        default -> " changed";
-                    };
-            return object + past;
+        if (entry.isCreation() || entry.isRemoval()) {
+            return object + (entry.isCreation() ? " created" : " removed");
         }
-        List<String> lines = SpecDiff.lines(before, after);
+        List<String> lines = SpecDiff.lines(SpecChanges.of(entry.edit()));
         if (lines.isEmpty()) { // the order of a list is no line of a difference
-            return object + (before.equals(after) ? " unchanged" : " changed");
+            return object + (entry.isUnchanged() ? " unchanged" : " changed");
         }
         boolean one = lines.stream().filter(each -> each.startsWith("  + ")).count() <= 1;
         return one && lines.size() <= 2
@@ -100,14 +92,7 @@ final class HistoryLs implements Command {
         data.put("command", entry.command());
         data.put("action", entry.action());
         data.put("object", Map.of("kind", entry.kind(), "name", entry.name(), "id", entry.id()));
-        JsonObject before = entry.before();
-        JsonObject after = entry.after();
-        if (before != null) {
-            data.put("before", before.members());
-        }
-        if (after != null) {
-            data.put("after", after.members());
-        }
+        data.putAll(entry.specsAsData());
         return data;
     }
 }

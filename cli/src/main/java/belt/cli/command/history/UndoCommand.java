@@ -8,9 +8,12 @@ import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Edit;
+import belt.model.NodeSpec;
+import belt.model.Role;
+import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -18,7 +21,6 @@ import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 
@@ -44,16 +46,12 @@ final class UndoCommand implements Command {
         PlannedChange plan = undo.plan(client);
         new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
         HistoryEntry entry = undo.entry();
-        JsonObject before = entry.before();
+        ServiceSpec before = entry.edit() instanceof Edit.OfService edit ? edit.before() : null;
         var guard =
                 new RelocationGuard(
                         call,
-                        before != null && entry.kind().equals("service")
-                                ? Forecast.ofServices(
-                                        client,
-                                        Map.of(
-                                                entry.id(),
-                                                SpecCodec.SERVICE.decode(before.members())))
+                        before != null
+                                ? Forecast.ofServices(client, Map.of(entry.id(), before))
                                 : Relocation.NONE);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())
@@ -76,21 +74,15 @@ final class UndoCommand implements Command {
 
     /// The former spec of a node may drain or demote it.
     private static void confirmRisks(Call call, ClusterClient client, HistoryEntry entry) {
-        JsonObject before = entry.before();
-
-        if (before == null || !entry.kind().equals("node")) {
+        NodeSpec before = entry.edit() instanceof Edit.OfNode edit ? edit.before() : null;
+        if (before == null) {
             return;
         }
         NodeSummary node = client.nodes().require(entry.id());
-        if (before.text("Role").equals("worker")) {
+        if (before.role() == Role.WORKER) {
             Quorum.check(call, client, List.of(node));
         }
-        new RelocationGuard(
-                        call,
-                        Forecast.of(client)
-                                .change(node, SpecCodec.NODE.decode(before.members()))
-                                .result())
-                .confirm();
+        new RelocationGuard(call, Forecast.of(client).change(node, before).result()).confirm();
     }
 
     private static long number(String text) {

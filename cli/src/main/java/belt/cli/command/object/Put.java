@@ -12,6 +12,7 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.object.ClusterObjects;
+import belt.operations.applications.object.ObjectFile;
 import belt.operations.applications.object.ObjectPlan;
 import belt.operations.applications.object.ObjectProblem;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class Put implements Command {
                     file.equals("-")
                             ? call.io().in().readAllBytes()
                             : Files.readAllBytes(call.io().path(file));
-            return ClusterObjects.read(text, file);
+            return ObjectFile.read(text, file);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ObjectProblem.UNREADABLE,

@@ -1,9 +1,11 @@
 package belt.cli.command.object;
 
 import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.core.json.Json;
+import belt.model.ServiceSpec;
 import belt.operations.applications.object.ClusterObjects;
+import belt.operations.applications.object.ObjectFile;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +17,13 @@ import java.util.Map;
 /// @param name what the play is about
 /// @param objects what it makes
 record RecordedPlaybook(String name, ClusterObjects objects) {
-    private static final String[] IMAGE = ServiceField.IMAGE.path();
+    private static final String[] IMAGE = {"TaskTemplate", "ContainerSpec", "Image"};
     private static final String[] REPLICAS = {"Mode", "Replicated", "Replicas"};
 
     /// In JSON, which is YAML as well.
     String text() {
         var vars = new LinkedHashMap<String, Object>();
-        Map<String, Object> data = objects.data();
+        Map<String, Object> data = ObjectFile.data(objects);
         var services = new LinkedHashMap<String, Object>();
         objects.services()
                 .forEach((service, spec) -> services.put(service, parameters(service, spec, vars)));
@@ -46,16 +48,16 @@ record RecordedPlaybook(String name, ClusterObjects objects) {
     }
 
     private static Map<String, Object> parameters(
-            String service, JsonObject spec, Map<String, Object> vars) {
+            String service, ServiceSpec spec, Map<String, Object> vars) {
         String prefix = service.replaceAll("\\W", "_").replaceFirst("^(\\d)", "_$1");
-        var copy = deep(spec.members());
+        var copy = deep(SpecCodec.SERVICE.encode(spec));
         JsonObject changed = JsonObject.of(copy);
-        if (!spec.text(IMAGE).isEmpty()) {
-            vars.put(prefix + "_image", spec.text(IMAGE));
+        if (!spec.image().isEmpty()) {
+            vars.put(prefix + "_image", spec.image());
             changed.put("{{ " + prefix + "_image }}", IMAGE);
         }
-        if (spec.has(REPLICAS)) {
-            vars.put(prefix + "_replicas", spec.number(REPLICAS));
+        if (spec.replicated()) {
+            vars.put(prefix + "_replicas", spec.replicas());
             changed.put("{{ " + prefix + "_replicas | int }}", REPLICAS);
         }
         return new LinkedHashMap<>(changed.members());

@@ -11,6 +11,7 @@ import belt.cli.term.Interrupts;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ShellWords;
+import belt.model.UpdateStatus;
 import belt.model.state.OperationRecord.State;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -154,8 +155,9 @@ record OpAttach(CommandRunner runner) implements Command {
                 .client()
                 .services()
                 .require(service)
-                .updateState()
-                .startsWith("rollback");
+                .updateStatus()
+                .filter(UpdateStatus::isRollback)
+                .isPresent();
     }
 
     private int resume(Call call, ClusterOperation operation) {

@@ -7,19 +7,21 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
-import belt.client.JsonObject;
+import belt.client.Preflight;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.FileFailure;
 import belt.core.Words;
+import belt.model.FileSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.Base64;
 import java.util.List;
 
 /// `belt secret create` and `belt config create`.
@@ -54,19 +56,22 @@ final class FileCreate implements Command {
     public int run(Call call) throws InterruptedException {
         String name = call.argument(0);
         byte[] content = content(call);
-        JsonObject spec =
-                JsonObject.empty()
-                        .put(name, "Name")
-                        .put(KeyValues.of(call.get(label)), "Labels")
-                        .put(Base64.getEncoder().encodeToString(content), "Data");
+        var spec =
+                new FileSpec(
+                        kind.fileKind(),
+                        name,
+                        KeyValues.of(call.get(label)),
+                        "",
+                        Bytes.of(content));
+        Preflight.check(spec);
         return Execution.of(
                         call,
                         PlannedChange.create(
                                 kind.word(), name, Words.count(content.length, "byte")))
-                .binding(spec)
+                .binding(SpecCodec.file(spec.kind()).toJson(spec))
                 .run(() -> {
                     Apis apis = call.apis();
-                    String id = apis.manager().client().files().create(kind, spec);
+                    String id = apis.manager().client().files().create(spec);
                     call.out().result(Result.of(kind.word(), name, "created").with("id", id), id);
                     return;
                 });

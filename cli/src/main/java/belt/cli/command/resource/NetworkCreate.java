@@ -7,9 +7,10 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
-import belt.client.JsonObject;
+import belt.client.Preflight;
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.model.NetworkSpec;
 import belt.net.Cidr;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackStep;
@@ -56,25 +57,30 @@ final class NetworkCreate implements Command {
                             "belt docker network create -d "
                                     + ShellWords.join(List.of(call.get(driver), name)));
         }
-        JsonObject body =
-                JsonObject.empty()
-                        .put(name, "Name")
-                        .put(call.get(driver), "Driver")
-                        .put(call.has(attachable), "Attachable")
-                        .put(call.has(internal), "Internal")
-                        .put(KeyValues.of(call.get(option)), "Options")
-                        .put(KeyValues.of(call.get(label)), "Labels");
-        call.find(subnet)
-                .ifPresent(range ->
-                        body.put(List.of(Map.of("Subnet", range.toString())), "IPAM", "Config"));
-        return Execution.of(
-                        call,
-                        new StackStep.CreateNetwork(SpecCodec.NETWORK.decode(body.members()))
-                                .planned())
-                .binding(body)
+        List<NetworkSpec.Range> ranges =
+                call.find(subnet).stream()
+                        .map(range -> new NetworkSpec.Range(range.toString(), "", "", Map.of()))
+                        .toList();
+        var spec =
+                new NetworkSpec(
+                        name,
+                        KeyValues.of(call.get(label)),
+                        NetworkSpec.OVERLAY,
+                        KeyValues.of(call.get(option)),
+                        call.has(internal),
+                        call.has(attachable),
+                        false,
+                        false,
+                        "default",
+                        Map.of(),
+                        ranges,
+                        "");
+        Preflight.check(spec);
+        return Execution.of(call, new StackStep.CreateNetwork(spec).planned())
+                .binding(SpecCodec.NETWORK.toJson(spec))
                 .run(() -> {
                     Apis apis = call.apis();
-                    String id = apis.manager().client().networks().create(body);
+                    String id = apis.manager().client().networks().create(spec);
                     call.out().result(Result.of("network", name, "created").with("id", id), id);
                     return;
                 });

@@ -6,7 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.command.service.Inspection;
 import belt.client.JsonObject;
-import belt.operations.applications.service.Resource;
+import belt.client.ServiceResource;
 import belt.operations.applications.service.ResourceKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,8 +44,8 @@ final class ResourceInspect implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<Resource> all = kind.list(call.apis().manager().client());
-        var named = new LinkedHashMap<JsonObject, Resource>();
+        List<ServiceResource> all = kind.list(call.apis().manager().client());
+        var named = new LinkedHashMap<JsonObject, ServiceResource>();
         call.arguments().stream()
                 .map(word -> kind.require(all, word))
                 .forEach(each -> named.put(each.document(), each));
@@ -57,7 +57,7 @@ final class ResourceInspect implements Command {
         return Exit.DONE;
     }
 
-    private static List<String> pretty(Resource resource) {
+    private static List<String> pretty(ServiceResource resource) {
         var lines =
                 new ArrayList<>(List.of("ID:\t\t" + resource.id(), "Name:\t\t" + resource.name()));
         if (!resource.labels().isEmpty()) {

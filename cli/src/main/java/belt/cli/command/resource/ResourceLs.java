@@ -9,9 +9,11 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.cli.output.View;
 import belt.client.ClusterClient;
+import belt.client.NetworkSummary;
+import belt.client.ServiceResource;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
-import belt.operations.applications.service.Resource;
+import belt.model.NetworkSpec;
 import belt.operations.applications.service.ResourceKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -42,8 +44,8 @@ final class ResourceLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        List<Resource> all = kind.list(client);
-        View<Resource> view = view(client.services().list());
+        List<ServiceResource> all = kind.list(client);
+        View<ServiceResource> view = view(client.services().list());
         call.find(format)
                 .ifPresentOrElse(
                         text -> call.out().docker(view, all, text),
@@ -51,28 +53,29 @@ final class ResourceLs implements Command {
         return Exit.DONE;
     }
 
-    private View<Resource> view(List<ServiceSummary> services) {
-        View<Resource> view =
-                View.of(kind.word(), Resource::name)
-                        .sortedBy(Comparator.comparing(Resource::name, NaturalOrder.INSTANCE))
+    private View<ServiceResource> view(List<ServiceSummary> services) {
+        View<ServiceResource> view =
+                View.of(kind.word(), ServiceResource::name)
+                        .sortedBy(
+                                Comparator.comparing(ServiceResource::name, NaturalOrder.INSTANCE))
                         .column("ID", each -> TaskTable.id(each.id(), false))
-                        .column("NAME", Resource::name);
+                        .column("NAME", ServiceResource::name);
         if (kind == ResourceKind.NETWORK) {
             view.column("SUBNET", each -> String.join(", ", subnets(each)));
         }
         return view.column("USED BY", each -> String.join(", ", kind.users(each, services)))
                 .data(each -> data(each, services))
-                .field("ID", Resource::id)
-                .field("Name", Resource::name);
+                .field("ID", ServiceResource::id)
+                .field("Name", ServiceResource::name);
     }
 
-    private static List<String> subnets(Resource network) {
-        return network.document().objects("IPAM", "Config").stream()
-                .map(pool -> pool.text("Subnet"))
-                .toList();
+    private static List<String> subnets(ServiceResource resource) {
+        return resource instanceof NetworkSummary network
+                ? network.spec().ranges().stream().map(NetworkSpec.Range::subnet).toList()
+                : List.of();
     }
 
-    private Map<String, Object> data(Resource resource, List<ServiceSummary> services) {
+    private Map<String, Object> data(ServiceResource resource, List<ServiceSummary> services) {
         var data = new LinkedHashMap<String, Object>();
         data.put("id", resource.id());
         data.put("name", resource.name());

@@ -6,11 +6,11 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
+import belt.client.ServiceResource;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.object.ObjectProblem;
-import belt.operations.applications.service.Resource;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -31,15 +31,15 @@ record ResourceRm(ResourceKind kind) implements Command {
     public int run(Call call) throws InterruptedException {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
-        List<Resource> all = kind.list(client);
-        List<Resource> named =
+        List<ServiceResource> all = kind.list(client);
+        List<ServiceResource> named =
                 call.arguments().stream().map(word -> kind.require(all, word)).distinct().toList();
         List<ServiceSummary> services = client.services().list();
         named.forEach(each -> requireUnused(each, services));
         return Execution.of(call, named, each -> PlannedChange.remove(kind.word(), each.name(), ""))
-                .binding(named.stream().map(Resource::id).toList())
+                .binding(named.stream().map(ServiceResource::id).toList())
                 .run(() -> {
-                    for (Resource each : named) {
+                    for (ServiceResource each : named) {
                         kind.remove(client, each);
                         call.out()
                                 .result(
@@ -50,7 +50,7 @@ record ResourceRm(ResourceKind kind) implements Command {
                 });
     }
 
-    private void requireUnused(Resource resource, List<ServiceSummary> services) {
+    private void requireUnused(ServiceResource resource, List<ServiceSummary> services) {
         List<String> users = kind.users(resource, services);
         if (!users.isEmpty()) {
             throw new BeltException.Conflict(

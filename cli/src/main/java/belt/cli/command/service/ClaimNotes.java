@@ -2,19 +2,18 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.core.ClaimLabel;
+import belt.model.ServiceSpec;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.StackStep;
-import belt.spec.json.SpecCodec;
 
 /// Tells the operator what claims mean for a service that is created or updated.
 final class ClaimNotes {
     private ClaimNotes() {}
 
     /// @throws belt.core.BeltException.Refused if the service's volumes cannot be claimed
-    static void show(Call call, ClusterClient manager, JsonObject spec) {
-        ClaimPlan plan = ClaimPlan.ofService(manager, SpecCodec.SERVICE.decode(spec.members()));
+    static void show(Call call, ClusterClient manager, ServiceSpec spec) {
+        ClaimPlan plan = ClaimPlan.ofService(manager, spec);
         plan.notices().forEach(call.out()::warn);
         for (StackStep step : plan.steps()) {
             if (call.planning()) {

@@ -2,6 +2,7 @@ package belt.cli.command.service;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.model.PortConfig;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,5 +114,9 @@ final class Ports {
                 .filter(port -> !port.host())
                 .map(port -> "*:" + port.published() + "->" + port.target() + "/" + port.protocol())
                 .collect(Collectors.joining(", "));
+    }
+
+    static List<PortConfig> configs(List<String> words) {
+        return parse(words).stream().map(PublishedPort::config).toList();
     }
 }

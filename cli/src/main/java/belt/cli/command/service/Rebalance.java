@@ -11,8 +11,10 @@ import belt.client.ServiceSummary;
 import belt.client.balance.BalanceSummary;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.model.UpdateOrder;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.ServiceDefaults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +58,8 @@ final class Rebalance implements Command {
                 manager.services().list().stream()
                         .filter(each ->
                                 each.desired() == 1
-                                        && !each.spec()
-                                                .text("UpdateConfig", "Order")
-                                                .equals("start-first"))
+                                        && ServiceDefaults.update(each.spec().update()).order()
+                                                != UpdateOrder.START_FIRST)
                         .map(ServiceSummary::name)
                         .collect(Collectors.toSet());
         return Execution.of(

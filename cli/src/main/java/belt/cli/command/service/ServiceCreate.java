@@ -7,12 +7,14 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.client.JsonObject;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
+import belt.client.Preflight;
+import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.ContainerFeatures;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.EnvFile;
@@ -22,7 +24,7 @@ import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// `belt service create`.
@@ -103,14 +105,16 @@ final class ServiceCreate implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        JsonObject wanted = wanted(call);
+        ServiceSpec wanted = wanted(call);
+        Preflight.check(wanted);
+        if (!ContainerFeatures.CURRENT.requiredBy(wanted.container()).isEmpty()) {
+            call.apis().manager().client().services().requireSupport(wanted);
+        }
         warnOfLateOptions(call);
         return Execution.of(call, planned(wanted))
-                .binding(wanted)
+                .binding(SpecCodec.SERVICE.toJson(wanted))
                 .guarded(() -> {
-                    if (!new ServiceVolumes(SpecCodec.SERVICE.decode(wanted.members()))
-                            .used()
-                            .isEmpty()) {
+                    if (!new ServiceVolumes(wanted).used().isEmpty()) {
                         ClaimNotes.show(call, call.apis().manager().client(), wanted);
                     }
                 })
@@ -124,7 +128,7 @@ final class ServiceCreate implements Command {
                                             ResourceKind.requireFileIds(manager.client(), wanted),
                                             ServiceFlags.login(call, registryAuth, wanted));
                     // without --name the cluster chooses one
-                    String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
+                    String made = wanted.name().isEmpty() ? id : wanted.name();
                     call.out().result(Result.of("service", made, "created").with("id", id), id);
                     if (!call.has(detach)) {
                         new ConvergenceDisplay(call, apis).await(List.of(id));
@@ -132,12 +136,11 @@ final class ServiceCreate implements Command {
                 });
     }
 
-    private static PlannedChange planned(JsonObject wanted) {
-        ServiceDocument service = new ServiceDocument(wanted);
+    private static PlannedChange planned(ServiceSpec service) {
         var text = new StringBuilder();
         text.append(service.program());
-        text.append(", ").append(ServiceSummary.describeMode(wanted));
-        service.ports()
+        text.append(", ").append(ServiceSummary.describeMode(service));
+        PublishedPort.in(service)
                 .forEach(port ->
                         text.append(", ")
                                 .append(port.published() == 0 ? "" : port.published() + ":")
@@ -167,7 +170,7 @@ final class ServiceCreate implements Command {
         }
     }
 
-    private JsonObject wanted(Call call) {
+    private ServiceSpec wanted(Call call) {
         boolean exec = call.get(runtime) == Kind.EXEC;
         boolean global = call.get(mode) == Mode.GLOBAL || call.get(mode) == Mode.GLOBAL_JOB;
         if (call.given(maxConcurrent) && call.get(mode) != Mode.REPLICATED_JOB) {
@@ -181,32 +184,30 @@ final class ServiceCreate implements Command {
         }
         List<String> words = call.arguments();
         String named = call.find(name).orElse("");
-        long replicas = flags.replicas(call).orElse(1L);
-        ServiceDocument service =
+        ServiceSpec spec =
                 (exec
-                                ? ServiceDocument.ofProcess(named, words)
-                                : ServiceDocument.ofImage(named, words.getFirst())
+                                ? ServiceSpec.ofProcess(named, words)
+                                : ServiceSpec.ofImage(named, words.getFirst())
                                         .withCommand(words.subList(1, words.size())))
-                        .with(ServiceField.LABELS, KeyValues.of(call.get(label)))
-                        .with(ServiceField.ENV, environment(call, variables(call)))
-                        .with(ServiceField.CONSTRAINTS, call.get(constraint))
-                        .withPorts(Ports.parse(call.get(publish)));
-        JsonObject spec = (global ? service.asGlobal() : service.withReplicas(replicas)).json();
-        if (call.get(mode) == Mode.GLOBAL_JOB) {
-            spec.put(Map.of("GlobalJob", Map.of()), "Mode");
-        } else if (call.get(mode) == Mode.REPLICATED_JOB) {
-            long atOnce = call.find(maxConcurrent).orElse(replicas);
-            spec.remove("Mode")
-                    .put(atOnce, "Mode", "ReplicatedJob", "MaxConcurrent")
-                    .put(
-                            flags.replicas(call).orElse(atOnce),
-                            "Mode",
-                            "ReplicatedJob",
-                            "TotalCompletions");
-        }
-        flags.apply(call, spec);
-        lists.apply(call, spec, List.of());
-        return spec;
+                        .withLabels(KeyValues.of(call.get(label)))
+                        .changeContainer(
+                                container -> container.env(environment(call, variables(call))))
+                        .withConstraints(call.get(constraint))
+                        .withPorts(Ports.configs(call.get(publish)))
+                        .withMode(serviceMode(call));
+        return lists.apply(call, flags.apply(call, spec), List.of());
+    }
+
+    private ServiceMode serviceMode(Call call) {
+        Optional<Long> replicas = flags.replicas(call);
+        long concurrent = call.find(maxConcurrent).orElse(replicas.orElse(1L));
+        return switch (call.get(mode)) {
+            case REPLICATED -> new ServiceMode.Replicated(replicas.orElse(1L));
+            case GLOBAL -> new ServiceMode.Global();
+            case REPLICATED_JOB ->
+                    new ServiceMode.ReplicatedJob(concurrent, replicas.orElse(concurrent));
+            case GLOBAL_JOB -> new ServiceMode.GlobalJob();
+        };
     }
 
     /// Variables of the files, then those of the options; the last one of a name wins.

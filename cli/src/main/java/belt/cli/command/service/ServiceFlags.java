@@ -4,249 +4,277 @@ import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Secret;
+import belt.model.ContainerSpecBuilder;
+import belt.model.EndpointMode;
+import belt.model.EndpointSpec;
+import belt.model.FailureAction;
+import belt.model.Healthcheck;
+import belt.model.LogDriver;
+import belt.model.Resources;
+import belt.model.RestartCondition;
+import belt.model.RestartPolicy;
+import belt.model.ServiceSpec;
+import belt.model.TaskSpec;
+import belt.model.UpdateConfig;
+import belt.model.UpdateOrder;
 import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.spec.ServiceDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /// The options of `service create` and `service update` that set one value of a spec: a line for each.
 final class ServiceFlags {
-    private enum Restart {
-        NONE,
-        ON_FAILURE,
-        ANY
+    /// An option, and how its value changes a spec.
+    private record Flag<T>(Opt<T> option, BiFunction<ServiceSpec, T, ServiceSpec> setter) {
+        ServiceSpec apply(Call call, ServiceSpec spec) {
+            return call.find(option)
+                    .filter(value -> !value.equals(false) || call.given(option))
+                    .map(value -> setter.apply(spec, value))
+                    .orElse(spec);
+        }
     }
 
-    private enum Order {
-        START_FIRST,
-        STOP_FIRST
+    /// A part of a spec that several options change.
+    @FunctionalInterface
+    private interface Part<P> {
+        ServiceSpec change(ServiceSpec spec, UnaryOperator<P> change);
     }
-
-    private enum FailureAction {
-        PAUSE,
-        CONTINUE,
-        ROLLBACK
-    }
-
-    private enum EndpointMode {
-        VIP,
-        DNSRR
-    }
-
-    /// @param path where its value goes
-    @SuppressWarnings("ArrayRecordComponent") // passed on as varargs, and never compared
-    private record Flag(Opt<?> option, String[] path) {}
-
-    private static final long FIVE_SECONDS = Duration.ofSeconds(5).toNanos();
 
     private final Opt<Long> replicas =
             Opt.of("--replicas", "N", Numbers::count).help("how many tasks");
     private final Opt<Boolean> noHealthcheck =
             Opt.flag("--no-healthcheck").help("switch the image's health check off");
-    private final List<Flag> flags = new ArrayList<>();
+    private final List<Flag<?>> flags = new ArrayList<>();
 
     ServiceFlags() {
         process();
         resources();
         health();
-        add(
-                "--restart-condition",
-                "WORD",
-                word(Restart.values()),
-                "none, on-failure or any (any)",
-                ServiceField.RESTART.path("Condition"));
-        duration("--restart-delay", "pause before it (5s)", ServiceField.RESTART.path("Delay"));
-        count(
-                "--restart-max-attempts",
-                "give up after this many",
-                ServiceField.RESTART.path("MaxAttempts"));
-        duration("--restart-window", "counted within this", ServiceField.RESTART.path("Window"));
+        restart();
         rolling(
                 "--update",
-                "UpdateConfig",
-                FailureAction.values(),
+                (spec, change) ->
+                        spec.withUpdate(change.apply(ServiceDefaults.update(spec.update()))),
+                new FailureAction[] {
+                    FailureAction.PAUSE, FailureAction.CONTINUE, FailureAction.ROLLBACK
+                },
                 "pause, continue or rollback (pause)");
         rolling(
                 "--rollback",
-                "RollbackConfig",
+                (spec, change) ->
+                        spec.withRollback(change.apply(ServiceDefaults.update(spec.rollback()))),
                 new FailureAction[] {FailureAction.PAUSE, FailureAction.CONTINUE},
                 "pause or continue (pause)");
-        count(
-                "--replicas-max-per-node",
-                "at most so many tasks on a node",
-                ServiceField.MAX_REPLICAS.path());
+        Part<TaskSpec> template = ServiceSpec::changeTask;
         add(
-                "--endpoint-mode",
-                "WORD",
-                word(EndpointMode.values()),
-                "vip, or dnsrr: its name has the tasks' addresses (vip)",
-                "EndpointSpec",
-                "Mode");
-        text(
-                "--log-driver",
-                "NAME",
-                "the engine's driver for its logs",
-                ServiceField.LOG_DRIVER.path("Name"));
+                count("--replicas-max-per-node", "at most so many tasks on a node"),
+                template,
+                (task, count) -> task.withPlacement(task.placement().withMaxReplicas(count)));
+        flags.add(
+                new Flag<>(
+                        choice(
+                                "--endpoint-mode",
+                                EndpointMode.values(),
+                                "vip, or dnsrr: its name has the tasks' addresses (vip)"),
+                        (spec, mode) -> spec.withEndpoint(new EndpointSpec(mode, spec.ports()))));
+        add(
+                Opt.text("--log-driver", "NAME").help("the engine's driver for its logs"),
+                template,
+                (task, name) ->
+                        task.withLogDriver(
+                                new LogDriver(name, task.logDriverOrDefault().options())));
     }
 
     private void process() {
+        Part<ContainerSpecBuilder> container = ServiceSpec::changeContainer;
         add(
-                "--entrypoint",
-                "COMMAND",
-                CommandWords::split,
-                "in place of the image's entry point",
-                ServiceField.ENTRYPOINT.path());
-        text("--hostname", "NAME", "a task's host name", ServiceField.HOSTNAME.path());
-        text("-u, --user", "USER", "whom it runs as", ServiceField.USER.path());
-        text("-w, --workdir", "FOLDER", "where it runs", ServiceField.WORKING_DIR.path());
-        flag("--init", "an init process reaps its children", ServiceField.INIT.path());
-        flag("--read-only", "the image's files cannot be written", ServiceField.READ_ONLY.path());
-        flag("-t, --tty", "give it a terminal", ServiceField.TTY.path());
-        text(
-                "--stop-signal",
-                "SIGNAL",
-                "what asks it to stop (SIGTERM)",
-                ServiceField.STOP_SIGNAL.path());
-        duration(
-                "--stop-grace-period",
-                "how long a task may take to stop (10s)",
-                ServiceField.STOP_GRACE_PERIOD.path());
+                Opt.of("--entrypoint", "COMMAND", CommandWords::split)
+                        .help("in place of the image's entry point"),
+                container,
+                ContainerSpecBuilder::command);
         add(
-                "--oom-score-adj",
-                "N",
-                Long::valueOf,
-                "-1000 to 1000: higher is killed first without memory",
-                ServiceField.OOM_SCORE_ADJ.path());
+                Opt.text("--hostname", "NAME").help("a task's host name"),
+                container,
+                ContainerSpecBuilder::hostname);
+        add(
+                Opt.text("-u, --user", "USER").help("whom it runs as"),
+                container,
+                ContainerSpecBuilder::user);
+        add(
+                Opt.text("-w, --workdir", "FOLDER").help("where it runs"),
+                container,
+                ContainerSpecBuilder::dir);
+        add(
+                Opt.flag("--init").help("an init process reaps its children"),
+                container,
+                ContainerSpecBuilder::init);
+        add(
+                Opt.flag("--read-only").help("the image's files cannot be written"),
+                container,
+                ContainerSpecBuilder::readOnly);
+        add(Opt.flag("-t, --tty").help("give it a terminal"), container, ContainerSpecBuilder::tty);
+        add(
+                Opt.text("--stop-signal", "SIGNAL").help("what asks it to stop (SIGTERM)"),
+                container,
+                ContainerSpecBuilder::stopSignal);
+        add(
+                duration("--stop-grace-period", "how long a task may take to stop (10s)"),
+                container,
+                ContainerSpecBuilder::stopGracePeriod);
+        add(
+                Opt.<Long>of("--oom-score-adj", "N", Long::valueOf)
+                        .help("-1000 to 1000: higher is killed first without memory"),
+                container,
+                ContainerSpecBuilder::oomScoreAdj);
     }
 
     private void resources() {
+        Part<Resources> limits =
+                (spec, change) ->
+                        spec.changeTask(task -> task.withLimits(change.apply(task.limits())));
+        Part<Resources> reservations =
+                (spec, change) ->
+                        spec.changeTask(
+                                task -> task.withReservations(change.apply(task.reservations())));
         add(
-                "--limit-cpu",
-                "CPUS",
-                Numbers::cpus,
-                "processors a task may use, 0.5",
-                ServiceField.CPUS.path());
+                Opt.of("--limit-cpu", "CPUS", Numbers::cpus).help("processors a task may use, 0.5"),
+                limits,
+                Resources::withNanoCpus);
         add(
-                "--limit-memory",
-                "SIZE",
-                Numbers::bytes,
-                "memory a task may use, 64mb",
-                ServiceField.MEMORY.path());
-        count("--limit-pids", "processes a task may have", ServiceField.PIDS.path());
+                Opt.of("--limit-memory", "SIZE", Numbers::bytes)
+                        .help("memory a task may use, 64mb"),
+                limits,
+                Resources::withMemoryBytes);
+        add(count("--limit-pids", "processes a task may have"), limits, Resources::withPids);
         add(
-                "--reserve-cpu",
-                "CPUS",
-                Numbers::cpus,
-                "processors a node must have free",
-                ServiceField.RESERVATIONS.path("NanoCPUs"));
+                Opt.of("--reserve-cpu", "CPUS", Numbers::cpus)
+                        .help("processors a node must have free"),
+                reservations,
+                Resources::withNanoCpus);
         add(
-                "--reserve-memory",
-                "SIZE",
-                Numbers::bytes,
-                "memory a node must have free",
-                ServiceField.RESERVATIONS.path("MemoryBytes"));
+                Opt.of("--reserve-memory", "SIZE", Numbers::bytes)
+                        .help("memory a node must have free"),
+                reservations,
+                Resources::withMemoryBytes);
     }
 
     private void health() {
+        Part<Healthcheck> check =
+                (spec, change) -> {
+                    Healthcheck current =
+                            Objects.requireNonNullElse(
+                                    spec.container().healthcheck(), Healthcheck.INHERITED);
+                    return spec.changeContainer(
+                            container -> container.healthcheck(change.apply(current)));
+                };
         add(
-                "--health-cmd",
-                "COMMAND",
-                text -> List.of("CMD-SHELL", text),
-                "says whether a task is healthy",
-                ServiceField.HEALTHCHECK.path("Test"));
-        duration(
-                "--health-interval",
-                "time between two checks",
-                ServiceField.HEALTHCHECK.path("Interval"));
-        duration(
-                "--health-timeout",
-                "how long a check may take",
-                ServiceField.HEALTHCHECK.path("Timeout"));
-        count(
-                "--health-retries",
-                "unhealthy after so many failures in a row",
-                ServiceField.HEALTHCHECK.path("Retries"));
-        duration(
-                "--health-start-period",
-                "failures do not count for so long after the start",
-                ServiceField.HEALTHCHECK.path("StartPeriod"));
-        duration(
-                "--health-start-interval",
-                "time between two checks meanwhile",
-                ServiceField.HEALTHCHECK.path("StartInterval"));
+                Opt.of("--health-cmd", "COMMAND", text -> List.of("CMD-SHELL", text))
+                        .help("says whether a task is healthy"),
+                check,
+                Healthcheck::withTest);
+        add(
+                duration("--health-interval", "time between two checks"),
+                check,
+                Healthcheck::withInterval);
+        add(
+                duration("--health-timeout", "how long a check may take"),
+                check,
+                Healthcheck::withTimeout);
+        add(
+                count("--health-retries", "unhealthy after so many failures in a row"),
+                check,
+                Healthcheck::withRetries);
+        add(
+                duration(
+                        "--health-start-period",
+                        "failures do not count for so long after the start"),
+                check,
+                Healthcheck::withStartPeriod);
+        add(
+                duration("--health-start-interval", "time between two checks meanwhile"),
+                check,
+                Healthcheck::withStartInterval);
+    }
+
+    /// As in the docker CLI, one option spells out the defaults of the others.
+    private void restart() {
+        Part<RestartPolicy> policy =
+                (spec, change) ->
+                        spec.changeTask(task ->
+                                task.withRestart(
+                                        change.apply(ServiceDefaults.restart(task.restart()))));
+        RestartCondition[] conditions = {
+            RestartCondition.NONE, RestartCondition.ON_FAILURE, RestartCondition.ANY
+        };
+        add(
+                choice("--restart-condition", conditions, "none, on-failure or any (any)"),
+                policy,
+                RestartPolicy::withCondition);
+        add(duration("--restart-delay", "pause before it (5s)"), policy, RestartPolicy::withDelay);
+        add(
+                count("--restart-max-attempts", "give up after this many"),
+                policy,
+                RestartPolicy::withMaxAttempts);
+        add(duration("--restart-window", "counted within this"), policy, RestartPolicy::withWindow);
     }
 
     private void rolling(
-            String prefix, String member, FailureAction[] actions, String actionsHelp) {
-        count(prefix + "-parallelism", "tasks at once, 0 = all (1)", member, "Parallelism");
-        duration(prefix + "-delay", "pause between them (0s)", member, "Delay");
+            String prefix, Part<UpdateConfig> config, FailureAction[] actions, String actionsHelp) {
+        UpdateOrder[] orders = {UpdateOrder.START_FIRST, UpdateOrder.STOP_FIRST};
         add(
-                prefix + "-order",
-                "WORD",
-                word(Order.values()),
-                "stop-first or start-first (stop-first)",
-                member,
-                "Order");
+                count(prefix + "-parallelism", "tasks at once, 0 = all (1)"),
+                config,
+                UpdateConfig::withParallelism);
         add(
-                prefix + "-failure-action",
-                "WORD",
-                word(actions),
-                actionsHelp,
-                member,
-                "FailureAction");
-        duration(
-                prefix + "-monitor",
-                "how long a task is watched after it started (5s)",
-                member,
-                "Monitor");
+                duration(prefix + "-delay", "pause between them (0s)"),
+                config,
+                UpdateConfig::withDelay);
         add(
-                prefix + "-max-failure-ratio",
-                "SHARE",
-                Numbers::share,
-                "the share of tasks that may fail, 0 to 1 (0)",
-                member,
-                "MaxFailureRatio");
+                choice(prefix + "-order", orders, "stop-first or start-first (stop-first)"),
+                config,
+                UpdateConfig::withOrder);
+        add(
+                choice(prefix + "-failure-action", actions, actionsHelp),
+                config,
+                UpdateConfig::withFailureAction);
+        add(
+                duration(prefix + "-monitor", "how long a task is watched after it started (5s)"),
+                config,
+                UpdateConfig::withMonitor);
+        add(
+                Opt.of(prefix + "-max-failure-ratio", "SHARE", Numbers::share)
+                        .help("the share of tasks that may fail, 0 to 1 (0)"),
+                config,
+                UpdateConfig::withMaxFailureRatio);
     }
 
-    private static <E extends Enum<E>> Function<String, Object> word(E[] choices) {
-        return text -> Globals.word(Globals.choice(choices, text));
+    private <P, T> void add(Opt<T> option, Part<P> part, BiFunction<P, T, P> setter) {
+        flags.add(
+                new Flag<>(
+                        option,
+                        (spec, value) -> part.change(spec, each -> setter.apply(each, value))));
     }
 
-    private void add(
-            String names,
-            String label,
-            Function<String, Object> read,
-            String help,
-            String... path) {
-        flags.add(new Flag(Opt.of(names, label, read).help(help), path));
+    private static <E extends Enum<E>> Opt<E> choice(String names, E[] choices, String help) {
+        return Opt.of(names, "WORD", text -> Globals.choice(choices, text)).help(help);
     }
 
-    private void text(String names, String label, String help, String... path) {
-        add(names, label, text -> text, help, path);
+    private static Opt<Long> count(String names, String help) {
+        return Opt.of(names, "N", Numbers::count).help(help);
     }
 
-    private void count(String names, String help, String... path) {
-        add(names, "N", Numbers::count, help, path);
-    }
-
-    private void duration(String names, String help, String... path) {
-        add(names, "DURATION", text -> Durations.parse(text).toNanos(), help, path);
-    }
-
-    private void flag(String names, String help, String... path) {
-        flags.add(new Flag(Opt.flag(names).help(help), path));
+    private static Opt<Duration> duration(String names, String help) {
+        return Opt.of(names, "DURATION", Durations::parse).help(help);
     }
 
     Spec addTo(Spec spec) {
@@ -261,20 +289,10 @@ final class ServiceFlags {
     }
 
     /// Puts what was given into a spec; the number of tasks is the caller's.
-    void apply(Call call, JsonObject spec) {
-        for (Flag flag : flags) {
-            call.find(flag.option())
-                    .filter(value -> !value.equals(false) || call.given(flag.option()))
-                    .ifPresent(value -> {
-                        String[] parent = Arrays.copyOf(flag.path(), flag.path().length - 1);
-                        defaults(parent[parent.length - 1])
-                                .forEach((name, usual) -> {
-                                    if (!spec.object(parent).has(name)) {
-                                        spec.put(spec.object(parent).put(usual, name), parent);
-                                    }
-                                });
-                        spec.put(value, flag.path());
-                    });
+    ServiceSpec apply(Call call, ServiceSpec original) {
+        ServiceSpec spec = original;
+        for (Flag<?> flag : flags) {
+            spec = flag.apply(call, spec);
         }
         if (call.has(noHealthcheck)) {
             if (flags.stream()
@@ -285,31 +303,10 @@ final class ServiceFlags {
                         RequestProblem.BAD_VALUE,
                         "--no-healthcheck contradicts the --health-… options");
             }
-            spec.put(Map.of("Test", List.of("NONE")), ServiceField.HEALTHCHECK.path());
+            return spec.changeContainer(container ->
+                    container.healthcheck(Healthcheck.INHERITED.withTest(List.of("NONE"))));
         }
-    }
-
-    /// What the docker CLI sends beside one given member of these objects.
-    private static Map<String, Object> defaults(String member) {
-        return new TreeMap<>(
-                switch (member) {
-                    case "RestartPolicy" ->
-                            Map.<String, Object>of(
-                                    "Condition", "any", "Delay", FIVE_SECONDS, "MaxAttempts", 0L);
-                    case "UpdateConfig", "RollbackConfig" ->
-                            Map.<String, Object>of(
-                                    "Parallelism",
-                                    1L,
-                                    "FailureAction",
-                                    "pause",
-                                    "Monitor",
-                                    FIVE_SECONDS,
-                                    "MaxFailureRatio",
-                                    0L,
-                                    "Order",
-                                    "stop-first");
-                    default -> Map.<String, Object>of();
-                });
+        return spec;
     }
 
     static Opt<Boolean> registryAuth() {
@@ -318,10 +315,10 @@ final class ServiceFlags {
     }
 
     /// What nodes pull a spec's image with; empty unless {@link #registryAuth} was given.
-    static Secret login(Call call, Opt<Boolean> registryAuth, JsonObject spec)
+    static Secret login(Call call, Opt<Boolean> registryAuth, ServiceSpec spec)
             throws InterruptedException {
         return call.has(registryAuth)
-                ? RegistryLogins.of(call.io().environment(), spec.text(ServiceField.IMAGE.path()))
+                ? RegistryLogins.of(call.io().environment(), spec.image())
                 : Secret.of("");
     }
 }

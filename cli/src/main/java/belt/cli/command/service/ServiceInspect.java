@@ -6,7 +6,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
-import belt.client.ServiceField;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +36,7 @@ final class ServiceInspect implements Command {
 
     private static List<String> pretty(JsonObject service) {
         JsonObject spec = service.object("Spec");
-        JsonObject container = spec.object(ServiceField.container());
+        JsonObject container = spec.object("TaskTemplate", "ContainerSpec");
         var lines = new ArrayList<String>();
         lines.add("ID:\t\t" + service.text("ID"));
         lines.add("Name:\t\t" + spec.text("Name"));
@@ -56,7 +55,7 @@ final class ServiceInspect implements Command {
             lines.add(" Message:\t" + service.text("UpdateStatus", "Message"));
         }
         lines.add("Placement:");
-        List<String> rules = spec.texts(ServiceField.CONSTRAINTS.path());
+        List<String> rules = spec.texts("TaskTemplate", "Placement", "Constraints");
         if (!rules.isEmpty()) {
             lines.add(" Constraints:\t" + rules);
         }

@@ -3,16 +3,26 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.client.JsonObject;
-import belt.client.ServiceField;
+import belt.client.ServiceResource;
 import belt.core.BeltException;
-import belt.operations.applications.service.Resource;
-import belt.operations.applications.service.ResourceKind;
+import belt.model.ContainerSpec;
+import belt.model.ContainerSpec.Dns;
+import belt.model.ContainerSpecBuilder;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.GenericResource;
+import belt.model.LogDriver;
+import belt.model.Mount;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.ServiceSpec;
+import belt.model.TaskSpec;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -20,22 +30,29 @@ import java.util.stream.Stream;
 /// The options that add to a list or a map of a spec, a line for each: `--mount` for `service create`, `--mount-add` and
 /// `--mount-rm` for `service update`.
 final class ServiceLists {
-    /// @param read makes an element of a list
-    /// @param identity an added element replaces the one that has the same
-    /// @param removal what `-rm` names of an element
-    @SuppressWarnings("ArrayRecordComponent") // passed on as varargs, and never compared
-    private record Member(
-            Opt<List<String>> add,
-            Opt<List<String>> remove,
-            Function<String, Object> read,
-            Function<Object, String> identity,
-            Function<Object, String> removal,
-            String[] path) {}
+    /// Where a value is in a spec.
+    private record Place<T>(
+            Function<ServiceSpec, T> getter, BiFunction<ServiceSpec, T, ServiceSpec> setter) {}
+
+    /// The option that adds elements, and the one that removes them.
+    private record Options(Opt<List<String>> add, Opt<List<String>> remove) {}
+
+    /// @param read parses an element
+    /// @param identity an added element replaces the one with the same identity
+    /// @param removal the name by which `-rm` refers to an element
+    private record ListOption<T>(
+            Options options,
+            Function<String, T> read,
+            Function<T, String> identity,
+            Function<T, String> removal,
+            Place<List<T>> place) {}
+
+    private record MapOption(Options options, Place<Map<String, String>> place) {}
 
     private final boolean update;
-    private final List<Member> lists = new ArrayList<>();
-    private final List<Member> maps = new ArrayList<>();
-    private final Member networks;
+    private final List<ListOption<?>> lists = new ArrayList<>();
+    private final List<MapOption> maps = new ArrayList<>();
+    private final Options networks;
     private final Opt<List<String>> capAdd =
             Opt.list("--cap-add", "CAPABILITY").help("give it a capability of Linux");
     private final Opt<List<String>> capDrop =
@@ -45,150 +62,169 @@ final class ServiceLists {
     ServiceLists(boolean update) {
         this.update = update;
         networks =
-                objects(
+                options(
                         "network",
                         "NAME",
                         "attach it to a network; or name=NAME,alias=NAME",
-                        "NAME",
-                        SpecElements::network,
-                        ResourceKind.NETWORK.path(),
-                        "Target");
-        files(ResourceKind.SECRET, "Secret", "/run/secrets/NAME");
-        files(ResourceKind.CONFIG, "Config", "/NAME");
-        objects(
-                "mount",
-                "MOUNT",
-                "type=volume,source=data,target=/data; or bind, tmpfs",
-                "TARGET",
+                        "NAME");
+        list(
+                networks,
+                SpecElements::network,
+                NetworkAttachmentConfig::target,
+                task(TaskSpec::networks, TaskSpec::withNetworks));
+        files(FileKind.SECRET, container(ContainerSpec::secrets, ContainerSpecBuilder::secrets));
+        files(FileKind.CONFIG, container(ContainerSpec::configs, ContainerSpecBuilder::configs));
+        list(
+                options(
+                        "mount",
+                        "MOUNT",
+                        "type=volume,source=data,target=/data; or bind, tmpfs",
+                        "TARGET"),
                 SpecElements::mount,
-                ServiceField.MOUNTS.path(),
-                "Target");
-        objects(
-                "ulimit",
-                "NAME=SOFT[:HARD]",
-                "a limit of its processes: nofile=1024:4096",
-                "NAME",
+                Mount::target,
+                container(ContainerSpec::mounts, ContainerSpecBuilder::mounts));
+        list(
+                options(
+                        "ulimit",
+                        "NAME=SOFT[:HARD]",
+                        "a limit of its processes: nofile=1024:4096",
+                        "NAME"),
                 SpecElements::ulimit,
-                ServiceField.ULIMITS.path(),
-                "Name");
-        objects(
-                "placement-pref",
-                "spread=LABEL",
-                "spread its tasks evenly: spread=node.labels.zone",
-                "LABEL",
+                limit -> limit.substring(0, limit.indexOf('=')),
+                container(ContainerSpec::ulimits, ContainerSpecBuilder::ulimits));
+        list(
+                options(
+                        "placement-pref",
+                        "spread=LABEL",
+                        "spread its tasks evenly: spread=node.labels.zone",
+                        "LABEL"),
                 SpecElements::preference,
-                ServiceField.PREFERENCES.path(),
-                "Spread",
-                "SpreadDescriptor");
-        objects(
-                "generic-resource",
-                "KIND=N",
-                "what else a node must have free: gpu=1",
-                "KIND",
+                label -> label,
+                task(
+                        task -> task.placement().spreadOver(),
+                        (task, labels) ->
+                                task.withPlacement(task.placement().withSpreadOver(labels))));
+        list(
+                options(
+                        "generic-resource",
+                        "KIND=N",
+                        "what else a node must have free: gpu=1",
+                        "KIND"),
                 SpecElements::genericResource,
-                ServiceField.RESERVATIONS.path("GenericResources"),
-                "DiscreteResourceSpec",
-                "Kind");
-        texts("dns", "ADDRESS", "a name server", ServiceField.DNS.path("Nameservers"));
-        texts("dns-search", "DOMAIN", "a domain to search", ServiceField.DNS.path("Search"));
+                GenericResource::kind,
+                task(
+                        task -> task.reservations().generic(),
+                        (task, generic) ->
+                                task.withReservations(task.reservations().withGeneric(generic))));
+        texts("dns", "ADDRESS", "a name server", dns(Dns::nameservers, Dns::withNameservers));
+        texts("dns-search", "DOMAIN", "a domain to search", dns(Dns::search, Dns::withSearch));
         texts(
                 "dns-option",
                 "OPTION",
                 "an option of the resolver",
-                ServiceField.DNS.path("Options"));
-        texts("group", "GROUP", "a further group of its user", ServiceField.GROUPS.path());
+                dns(Dns::options, Dns::withOptions));
+        texts(
+                "group",
+                "GROUP",
+                "a further group of its user",
+                container(ContainerSpec::groups, ContainerSpecBuilder::groups));
         // --host is belt's own option for the node that is asked
         lists.add(
-                new Member(
-                        Opt.list(update ? "--host-add" : "--add-host", "NAME:ADDRESS")
-                                .help("a line of its /etc/hosts"),
-                        removal("host", "NAME"),
+                new ListOption<String>(
+                        new Options(
+                                Opt.list(update ? "--host-add" : "--add-host", "NAME:ADDRESS")
+                                        .help("a line of its /etc/hosts"),
+                                removal("host", "NAME")),
                         SpecElements::host,
-                        String::valueOf,
-                        line -> String.valueOf(line).replaceFirst("^\\S+\\s+", ""),
-                        ServiceField.HOSTS.path()));
-        pairs("container-label", "a label of its containers", ServiceField.CONTAINER_LABELS.path());
-        pairs("sysctl", "a kernel value of its containers", ServiceField.SYSCTLS.path());
-        pairs("log-opt", "an option of the log driver", ServiceField.LOG_DRIVER.path("Options"));
+                        line -> line,
+                        line -> line.replaceFirst("^\\S+\\s+", ""),
+                        container(ContainerSpec::hosts, ContainerSpecBuilder::hosts)));
+        pairs(
+                "container-label",
+                "a label of its containers",
+                container(ContainerSpec::labels, ContainerSpecBuilder::labels));
+        pairs(
+                "sysctl",
+                "a kernel value of its containers",
+                container(ContainerSpec::sysctls, ContainerSpecBuilder::sysctls));
+        pairs(
+                "log-opt",
+                "an option of the log driver",
+                task(
+                        task -> task.logDriverOrDefault().options(),
+                        (task, options) ->
+                                task.withLogDriver(
+                                        new LogDriver(task.logDriverOrDefault().name(), options))));
     }
 
-    private Opt<List<String>> addition(String name, String label, String help) {
-        return Opt.list("--" + name + (update ? "-add" : ""), label).help(help);
+    private static <T> Place<T> task(
+            Function<TaskSpec, T> getter, BiFunction<TaskSpec, T, TaskSpec> setter) {
+        return new Place<>(
+                spec -> getter.apply(spec.task()),
+                (spec, value) -> spec.withTask(setter.apply(spec.task(), value)));
+    }
+
+    private static <T> Place<T> container(
+            Function<ContainerSpec, T> getter,
+            BiFunction<ContainerSpecBuilder, T, ContainerSpecBuilder> setter) {
+        return new Place<>(
+                spec -> getter.apply(spec.container()),
+                (spec, value) -> spec.changeContainer(container -> setter.apply(container, value)));
+    }
+
+    private static <T> Place<T> dns(Function<Dns, T> getter, BiFunction<Dns, T, Dns> setter) {
+        return new Place<>(
+                spec -> getter.apply(spec.container().dns()),
+                (spec, value) ->
+                        spec.changeContainer(container ->
+                                container.dns(setter.apply(spec.container().dns(), value))));
+    }
+
+    private Options options(String name, String label, String help, String removalLabel) {
+        return new Options(
+                Opt.list("--" + name + (update ? "-add" : ""), label).help(help),
+                removal(name, removalLabel));
     }
 
     private static Opt<List<String>> removal(String name, String label) {
         return Opt.list("--" + name + "-rm", label).help("take one away");
     }
 
-    private static Function<Object, String> member(String... path) {
-        return element ->
-                (element instanceof JsonObject object ? object : JsonObject.of((Map<?, ?>) element))
-                        .text(path);
-    }
-
-    private Member objects(
-            String name,
-            String label,
-            String help,
-            String removed,
-            Function<String, Object> read,
-            String[] path,
-            String... key) {
-        var member =
-                new Member(
-                        addition(name, label, help),
-                        removal(name, removed),
-                        read,
-                        member(key),
-                        member(key),
-                        path);
-        lists.add(member);
-        return member;
+    private <T> void list(
+            Options options,
+            Function<String, T> read,
+            Function<T, String> key,
+            Place<List<T>> place) {
+        lists.add(new ListOption<>(options, read, key, key, place));
     }
 
     /// A new one takes the place of the one at its target, which is how a secret is rotated.
-    private void files(ResourceKind kind, String member, String place) {
+    private void files(FileKind kind, Place<List<FileReference>> place) {
+        String help =
+                "give it a " + kind + " as " + kind.path("NAME") + "; or source=NAME,target=PATH";
         lists.add(
-                new Member(
-                        addition(
-                                kind.word(),
-                                "NAME",
-                                "give it a "
-                                        + kind.word()
-                                        + " as "
-                                        + place
-                                        + "; or source=NAME,target=PATH"),
-                        removal(kind.word(), "NAME"),
-                        text -> SpecElements.file(member, text),
-                        member("File", "Name"),
-                        member(member + "Name"),
-                        kind.path()));
+                new ListOption<>(
+                        options(kind.toString(), "NAME", help, "NAME"),
+                        SpecElements::file,
+                        FileReference::target,
+                        FileReference::name,
+                        place));
     }
 
-    private void texts(String name, String label, String help, String[] path) {
-        lists.add(
-                new Member(
-                        addition(name, label, help),
-                        removal(name, label),
-                        text -> text,
-                        String::valueOf,
-                        String::valueOf,
-                        path));
+    private void texts(String name, String label, String help, Place<List<String>> place) {
+        list(options(name, label, help, label), text -> text, text -> text, place);
     }
 
-    private void pairs(String name, String help, String[] path) {
-        maps.add(
-                new Member(
-                        addition(name, "KEY=VALUE", help),
-                        removal(name, "KEY"),
-                        text -> text,
-                        String::valueOf,
-                        String::valueOf,
-                        path));
+    private void pairs(String name, String help, Place<Map<String, String>> place) {
+        maps.add(new MapOption(options(name, "KEY=VALUE", help, "KEY"), place));
     }
 
     Spec addTo(Spec spec) {
-        for (Member each : Stream.concat(lists.stream(), maps.stream()).toList()) {
+        for (Options each :
+                Stream.concat(
+                                lists.stream().map(ListOption::options),
+                                maps.stream().map(MapOption::options))
+                        .toList()) {
             spec.options(each.add());
             if (update) {
                 spec.options(each.remove());
@@ -205,76 +241,81 @@ final class ServiceLists {
     /// Changes a spec by what was given. Secrets and configs are named, and have no id yet.
     ///
     /// @param known the cluster's networks: a stored spec has their ids where the options have names
-    void apply(Call call, JsonObject spec, List<Resource> known) {
+    ServiceSpec apply(Call call, ServiceSpec original, List<ServiceResource> known) {
         UnaryOperator<String> networkName =
                 word ->
                         known.stream()
                                 .filter(network -> network.id().equals(word))
-                                .map(Resource::name)
+                                .map(ServiceResource::name)
                                 .findFirst()
                                 .orElse(word);
-        for (Member each : lists) {
-            applyList(
-                    call,
-                    each,
-                    spec,
-                    each.equals(networks) ? networkName : UnaryOperator.identity());
+        ServiceSpec spec = original;
+        for (ListOption<?> each : lists) {
+            spec =
+                    applyList(
+                            call,
+                            each,
+                            spec,
+                            each.options().add().equals(networks.add())
+                                    ? networkName
+                                    : UnaryOperator.identity());
         }
-        for (Member each : maps) {
-            List<String> removed = update ? call.get(each.remove()) : List.of();
-            if (!removed.isEmpty() || !call.get(each.add()).isEmpty()) {
-                Map<String, String> map = spec.textMap(each.path());
+        for (MapOption each : maps) {
+            List<String> removed = update ? call.get(each.options().remove()) : List.of();
+            List<String> added = call.get(each.options().add());
+            if (!removed.isEmpty() || !added.isEmpty()) {
+                var map = new HashMap<>(each.place().getter().apply(spec));
                 removed.forEach(map::remove);
-                map.putAll(KeyValues.of(call.get(each.add())));
-                spec.put(map, each.path());
+                map.putAll(KeyValues.of(added));
+                spec = each.place().setter().apply(spec, map);
             }
         }
-        capabilities(call, spec);
+        return capabilities(call, spec);
     }
 
-    private void applyList(Call call, Member member, JsonObject spec, UnaryOperator<String> name) {
-        List<String> removed = update ? call.get(member.remove()) : List.of();
-        List<String> added = call.get(member.add());
+    private <T> ServiceSpec applyList(
+            Call call, ListOption<T> member, ServiceSpec spec, UnaryOperator<String> name) {
+        List<String> removed = update ? call.get(member.options().remove()) : List.of();
+        List<String> added = call.get(member.options().add());
         if (removed.isEmpty() && added.isEmpty()) {
-            return;
+            return spec;
         }
-        var elements = new ArrayList<Object>();
-        if (spec.find(member.path()) instanceof List<?> present) {
-            elements.addAll(present);
-        }
+        var elements = new ArrayList<>(member.place().getter().apply(spec));
         for (String word : removed) {
             if (!elements.removeIf(
                     each -> name.apply(member.removal().apply(each)).equals(name.apply(word)))) {
-                call.out().warnOnce(member.remove() + " " + word + ": the service has none");
+                call.out()
+                        .warnOnce(
+                                member.options().remove() + " " + word + ": the service has none");
             }
         }
-        Function<Object, String> identity = member.identity().andThen(name);
+        Function<T, String> identity = member.identity().andThen(name);
         for (String word : added) {
-            Object element = read(member, word);
+            T element = read(member, word);
             elements.removeIf(each -> identity.apply(each).equals(identity.apply(element)));
             elements.add(element);
         }
-        spec.put(elements, member.path());
+        return member.place().setter().apply(spec, elements);
     }
 
-    private static Object read(Member member, String word) {
+    private static <T> T read(ListOption<T> member, String word) {
         try {
             return member.read().apply(word);
         } catch (IllegalArgumentException | BeltException.InvalidInput e) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
-                    member.add() + " '" + word + "': " + e.getMessage(),
+                    member.options().add() + " '" + word + "': " + e.getMessage(),
                     e);
         }
     }
 
     /// Adding one that was dropped only takes that back, and the other way round.
-    private void capabilities(Call call, JsonObject spec) {
+    private ServiceSpec capabilities(Call call, ServiceSpec spec) {
         if (call.get(capAdd).isEmpty() && call.get(capDrop).isEmpty()) {
-            return;
+            return spec;
         }
-        var added = new TreeSet<>(spec.texts(ServiceField.CAP_ADD.path()));
-        var dropped = new TreeSet<>(spec.texts(ServiceField.CAP_DROP.path()));
+        var added = new TreeSet<>(spec.container().capabilityAdd());
+        var dropped = new TreeSet<>(spec.container().capabilityDrop());
         List<String> more = call.get(capAdd).stream().map(SpecElements::capability).toList();
         call.get(capDrop).stream()
                 .map(SpecElements::capability)
@@ -289,7 +330,7 @@ final class ServiceLists {
                 added.add(each);
             }
         });
-        spec.put(List.copyOf(added), ServiceField.CAP_ADD.path())
-                .put(List.copyOf(dropped), ServiceField.CAP_DROP.path());
+        return spec.changeContainer(container ->
+                container.capabilityAdd(List.copyOf(added)).capabilityDrop(List.copyOf(dropped)));
     }
 }

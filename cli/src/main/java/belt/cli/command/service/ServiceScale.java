@@ -8,15 +8,14 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
-import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
+import belt.model.ServiceSpec;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,13 +52,10 @@ final class ServiceScale implements Command {
         var services = new LinkedHashMap<String, ServiceSummary>();
         for (String name : specs.keySet()) { // check all before changing the first
             ServiceSummary service = requireReplicated(client, name);
-            ServiceDocument scaled =
-                    new ServiceDocument(service.spec()).withReplicas(specs.getOrDefault(name, 0L));
+            ServiceSpec scaled = service.spec().withReplicas(specs.getOrDefault(name, 0L));
             requireWithinBounds(scaled);
             if (scaled.replicas() > 1 && service.labels().containsKey(ClaimLabel.STACK_MARK)) {
-                ClaimPlan.ofService(client, SpecCodec.SERVICE.decode(scaled.json().members()))
-                        .notices()
-                        .forEach(call.out()::warn);
+                ClaimPlan.ofService(client, scaled).notices().forEach(call.out()::warn);
             }
             services.put(name, service);
         }
@@ -73,15 +69,7 @@ final class ServiceScale implements Command {
                         ServiceSummary service = each.getValue();
                         long replicas = specs.getOrDefault(name, service.desired());
 
-                        client.services()
-                                .change(
-                                        service.id(),
-                                        spec ->
-                                                spec.put(
-                                                        replicas,
-                                                        "Mode",
-                                                        "Replicated",
-                                                        "Replicas"));
+                        client.services().change(service.id(), spec -> spec.withReplicas(replicas));
                         call.out()
                                 .result(
                                         Result.of("service", service.name(), "scaled")
@@ -108,7 +96,7 @@ final class ServiceScale implements Command {
 
     private static ServiceSummary requireReplicated(ClusterClient client, String name) {
         ServiceSummary service = ServiceNames.require(client, name);
-        if (!service.mode().equals("replicated")) {
+        if (!service.spec().replicated()) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,
                     name + " is " + service.mode() + ": only replicated services can be scaled");
@@ -117,7 +105,7 @@ final class ServiceScale implements Command {
     }
 
     /// The cluster would take the nearest bound, and not the number that the operator has typed.
-    static void requireWithinBounds(ServiceDocument service) {
+    static void requireWithinBounds(ServiceSpec service) {
         long replicas = service.replicas();
         Autoscale scale = service.autoscale().orElse(null);
         if (scale != null && scale.bounded(replicas) != replicas) {

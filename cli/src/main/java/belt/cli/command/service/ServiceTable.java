@@ -2,7 +2,6 @@ package belt.cli.command.service;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
-import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
 import java.util.Comparator;
@@ -44,7 +43,7 @@ public final class ServiceTable {
         if (!service.exec()) {
             return service.image().replaceFirst("@sha256:.*", "");
         }
-        List<String> command = new ServiceDocument(service.spec()).command();
+        List<String> command = service.spec().command();
         return command.isEmpty() ? "" : command.getFirst();
     }
 

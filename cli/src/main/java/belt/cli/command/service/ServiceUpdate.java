@@ -8,24 +8,27 @@ import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
-import belt.client.PublishedPort;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
+import belt.client.Preflight;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.PortConfig;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ResourceKind;
+import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// `belt service update`.
 final class ServiceUpdate implements Command {
@@ -93,23 +96,23 @@ final class ServiceUpdate implements Command {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
         ServiceSummary seen = ServiceNames.require(client, name);
-        JsonObject spec =
+        ServiceSpec spec =
                 call.has(rollback)
-                        ? new ServiceDocument(seen.document().object("PreviousSpec"))
-                                .keepingScaled(seen.desired())
-                                .json()
+                        ? seen.previousSpec().orElse(seen.spec()).keepingScaled(seen.desired())
                         : changed(call, client, seen, seen.spec());
-        var guard =
-                new RelocationGuard(
-                        call,
-                        Forecast.ofServices(
-                                client,
-                                Map.of(seen.id(), SpecCodec.SERVICE.decode(spec.members()))));
-        return Execution.of(call, planned(seen, spec))
-                .binding(List.of(seen.id(), spec.object(ServiceField.task())))
+        PlannedChange planned =
+                call.has(rollback) && seen.previousSpec().isEmpty()
+                        ? PlannedChange.keep("service", seen.name(), "was not updated yet")
+                        : PlannedChange.ofFields(
+                                "service", seen.name(), SpecDiff.lines(seen.spec(), spec));
+        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
+        return Execution.of(call, planned)
+                .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
                 .guarded(() -> {
                     if (!call.has(rollback)) {
                         ClaimNotes.show(call, client, spec);
+                    } else if (seen.previousSpec().isPresent()) {
+                        ClaimPlan.checkRollback(client, spec);
                     }
                 })
                 .guarded(guard::confirmUpdate)
@@ -136,60 +139,72 @@ final class ServiceUpdate implements Command {
                 });
     }
 
-    private static PlannedChange planned(ServiceSummary seen, JsonObject spec) {
-        return spec.members().isEmpty()
-                ? PlannedChange.keep("service", seen.name(), "was not updated yet")
-                : PlannedChange.ofFields("service", seen.name(), SpecDiff.lines(seen.spec(), spec));
-    }
-
-    private JsonObject changed(
-            Call call, ClusterClient client, ServiceSummary seen, JsonObject spec) {
-        call.find(image).ifPresent(value -> spec.put(value, ServiceField.IMAGE.path()));
-        call.find(args)
-                .ifPresent(words ->
-                        spec.put(
-                                CommandWords.split(words),
-                                ServiceField.container(seen.exec() ? "Command" : "Args")));
-        flags.replicas(call)
-                .ifPresent(count -> {
-                    if (!seen.mode().equals("replicated")) {
-                        throw new BeltException.InvalidInput(
-                                RequestProblem.BAD_VALUE,
-                                seen.name() + " is " + seen.mode() + ": it has no --replicas");
-                    }
-                    spec.put(count, "Mode", "Replicated", "Replicas");
-                });
-        environment(call, spec);
-        constraints(call, spec);
-        ports(call, spec);
-        Map<String, String> labels = spec.textMap("Labels");
+    private ServiceSpec changed(
+            Call call, ClusterClient client, ServiceSummary seen, ServiceSpec live) {
+        var labels = new HashMap<>(live.labels());
         call.get(labelRm).forEach(labels::remove);
         labels.putAll(KeyValues.of(call.get(labelAdd)));
-        spec.put(labels, "Labels");
-        flags.apply(call, spec);
-        if (flags.replicas(call).isPresent()) {
-            ServiceScale.requireWithinBounds(new ServiceDocument(spec));
+        ServiceSpec spec =
+                live.withLabels(labels)
+                        .changeContainer(container ->
+                                container
+                                        .image(call.find(image).orElse(live.image()))
+                                        .env(environment(call, live)))
+                        .withCommand(
+                                call.find(args).map(CommandWords::split).orElse(live.command()))
+                        .withConstraints(constraints(call, live));
+        spec = flags.apply(call, withPorts(call, spec));
+        Optional<Long> replicas = flags.replicas(call);
+        if (replicas.isPresent()) {
+            if (!(live.mode() instanceof ServiceMode.Replicated)) {
+                throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        seen.name() + " is " + seen.mode() + ": it has no --replicas");
+            }
+            spec = spec.withReplicas(replicas.get());
+            ServiceScale.requireWithinBounds(spec);
         }
-        lists.apply(
-                call,
-                spec,
-                lists.changesNetworks(call) ? ResourceKind.NETWORK.list(client) : List.of());
-        if (call.has(force)) {
-            spec.put(
-                    spec.number(ServiceField.FORCE_UPDATE.path()) + 1,
-                    ServiceField.FORCE_UPDATE.path());
-        }
-        return ResourceKind.requireFileIds(client, spec);
+        spec =
+                lists.apply(
+                        call,
+                        spec,
+                        lists.changesNetworks(call)
+                                ? ResourceKind.NETWORK.list(client)
+                                : List.of());
+        Preflight.checkUpdate(live, spec);
+        client.services().requireSupport(spec);
+        return ResourceKind.requireFileIds(client, call.has(force) ? spec.forceUpdated() : spec);
     }
 
-    private void environment(Call call, JsonObject spec) {
+    private List<String> environment(Call call, ServiceSpec spec) {
         List<String> added = ServiceCreate.environment(call, call.get(envAdd));
-        var env = new ArrayList<>(spec.texts(ServiceField.ENV.path()));
+        var env = new ArrayList<>(spec.env());
         env.removeIf(each ->
                 call.get(envRm).contains(key(each))
                         || added.stream().anyMatch(other -> key(other).equals(key(each))));
         env.addAll(added);
-        replace(spec, env, ServiceField.ENV.path());
+        return env;
+    }
+
+    private List<String> constraints(Call call, ServiceSpec spec) {
+        var rules = new ArrayList<>(spec.constraints());
+        rules.removeAll(call.get(constraintRm));
+        call.get(constraintAdd).stream().filter(rule -> !rules.contains(rule)).forEach(rules::add);
+        return rules;
+    }
+
+    private ServiceSpec withPorts(Call call, ServiceSpec spec) {
+        List<PortConfig> gone = Ports.configs(call.get(publishRm));
+        List<PortConfig> added = Ports.configs(call.get(publishAdd));
+        if (gone.isEmpty() && added.isEmpty()) {
+            return spec;
+        }
+        var ports = new ArrayList<>(spec.ports());
+        ports.removeIf(port ->
+                gone.stream().anyMatch(each -> same(each, port))
+                        || added.stream().anyMatch(each -> same(each, port)));
+        ports.addAll(added);
+        return spec.withPorts(ports);
     }
 
     private static String key(String pair) {
@@ -197,39 +212,9 @@ final class ServiceUpdate implements Command {
         return equals < 0 ? pair : pair.substring(0, equals);
     }
 
-    private void constraints(Call call, JsonObject spec) {
-        String[] path = ServiceField.CONSTRAINTS.path();
-        var rules = new ArrayList<>(spec.texts(path));
-        rules.removeAll(call.get(constraintRm));
-        call.get(constraintAdd).stream().filter(rule -> !rules.contains(rule)).forEach(rules::add);
-        replace(spec, rules, path);
-    }
-
-    private void ports(Call call, JsonObject spec) {
-        var ports = new ArrayList<>(PublishedPort.in(spec));
-        List<PublishedPort> gone = Ports.parse(call.get(publishRm));
-        List<PublishedPort> added = Ports.parse(call.get(publishAdd));
-        if (gone.isEmpty() && added.isEmpty()) {
-            return;
-        }
-        ports.removeIf(port ->
-                gone.stream().anyMatch(each -> same(each, port))
-                        || added.stream().anyMatch(each -> same(each, port)));
-        ports.addAll(added);
-        PublishedPort.put(ports, spec);
-    }
-
-    private static boolean same(PublishedPort a, PublishedPort b) {
+    private static boolean same(PortConfig a, PortConfig b) {
         return a.target() == b.target()
                 && a.protocol().equals(b.protocol())
                 && (a.published() == 0 || a.published() == b.published());
-    }
-
-    private static void replace(JsonObject spec, List<String> values, String... path) {
-        if (values.isEmpty()) {
-            spec.remove(path);
-        } else {
-            spec.put(values, path);
-        }
     }
 }

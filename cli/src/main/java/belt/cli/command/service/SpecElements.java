@@ -1,11 +1,14 @@
 package belt.cli.command.service;
 
-import belt.client.JsonObject;
+import belt.model.FileReference;
+import belt.model.GenericResource;
+import belt.model.Mount;
+import belt.model.NetworkAttachmentConfig;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,21 +24,25 @@ final class SpecElements {
 
     private SpecElements() {}
 
-    /// @param each gets the key in lower case, and the value; `true` for a key alone
-    private static void fields(String text, BiConsumer<String, String> each) {
+    /// Keys are in lower case; a key alone has the value `true`.
+    private static List<Map.Entry<String, String>> fields(String text) {
+        var fields = new ArrayList<Map.Entry<String, String>>();
         Matcher field = FIELD.matcher(text);
         int end = 0;
         while (field.find()) {
             String[] pair =
                     (field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\""))
                             .split("=", 2);
-            each.accept(
-                    pair[0].strip().toLowerCase(Locale.ROOT), pair.length == 2 ? pair[1] : "true");
+            fields.add(
+                    Map.entry(
+                            pair[0].strip().toLowerCase(Locale.ROOT),
+                            pair.length == 2 ? pair[1] : "true"));
             end = field.end();
         }
         if (end < text.length() || text.isEmpty()) {
             throw new IllegalArgumentException("it is not KEY=VALUE with commas between");
         }
+        return fields;
     }
 
     private static IllegalArgumentException unknown(String key, String known) {
@@ -58,112 +65,129 @@ final class SpecElements {
         return Long.parseLong(value, 8);
     }
 
-    private static void putPair(JsonObject object, String pair, String... path) {
-        Map<String, String> map = object.textMap(path);
-        map.putAll(KeyValues.of(List.of(pair)));
-        object.put(map, path);
-    }
-
-    private static JsonObject requiring(JsonObject object, String member, String key) {
-        if (object.text(member).isEmpty()) {
+    private static String required(String value, String key) {
+        if (value.isEmpty()) {
             throw new IllegalArgumentException("it has no " + key);
         }
-        return object;
+        return value;
     }
 
-    static JsonObject mount(String text) {
+    static Mount mount(String text) {
         if (!text.contains("=")) {
             throw new IllegalArgumentException("write it as type=volume,source=NAME,target=PATH");
         }
-        JsonObject mount = JsonObject.empty().put("volume", "Type");
-        fields(
-                text,
-                (key, value) -> {
-                    switch (key) {
-                        case "type" -> mount.put(value.toLowerCase(Locale.ROOT), "Type");
-                        case "source", "src" -> mount.put(value, "Source");
-                        case "target", "dst", "destination" -> mount.put(value, "Target");
-                        case "readonly", "ro" -> mount.put(flag(value), "ReadOnly");
-                        case "consistency" -> mount.put(value, "Consistency");
-                        case "bind-propagation" -> mount.put(value, "BindOptions", "Propagation");
-                        case "bind-nonrecursive" ->
-                                mount.put(flag(value), "BindOptions", "NonRecursive");
-                        case "volume-nocopy" -> mount.put(flag(value), "VolumeOptions", "NoCopy");
-                        case "volume-subpath" -> mount.put(value, "VolumeOptions", "Subpath");
-                        case "volume-driver" ->
-                                mount.put(value, "VolumeOptions", "DriverConfig", "Name");
-                        case "volume-opt" ->
-                                putPair(mount, value, "VolumeOptions", "DriverConfig", "Options");
-                        case "volume-label" -> putPair(mount, value, "VolumeOptions", "Labels");
-                        case "tmpfs-size" ->
-                                mount.put(Numbers.bytes(value), "TmpfsOptions", "SizeBytes");
-                        case "tmpfs-mode" -> mount.put(octal(value), "TmpfsOptions", "Mode");
-                        default ->
-                                throw unknown(
-                                        key,
-                                        "type, source, target, readonly, bind-propagation, bind-nonrecursive, volume-driver,"
-                                                + " volume-opt, volume-label, volume-nocopy, volume-subpath, tmpfs-size, tmpfs-mode");
-                    }
-                });
-        String type = mount.text("Type");
+        String type = "volume";
+        String source = "";
+        String target = "";
+        boolean readOnly = false;
+        String consistency = "";
+        String propagation = "";
+        boolean nonRecursive = false;
+        boolean noCopy = false;
+        String subpath = "";
+        String driver = "";
+        var driverOptions = new ArrayList<String>();
+        var labels = new ArrayList<String>();
+        long sizeBytes = 0;
+        long mode = 0;
+        var prefixes = new HashSet<String>();
+        for (Map.Entry<String, String> field : fields(text)) {
+            String key = field.getKey();
+            String value = field.getValue();
+            prefixes.add(key.replaceFirst("-.*", ""));
+            switch (key) {
+                case "type" -> type = value.toLowerCase(Locale.ROOT);
+                case "source", "src" -> source = value;
+                case "target", "dst", "destination" -> target = value;
+                case "readonly", "ro" -> readOnly = flag(value);
+                case "consistency" -> consistency = value;
+                case "bind-propagation" -> propagation = value;
+                case "bind-nonrecursive" -> nonRecursive = flag(value);
+                case "volume-nocopy" -> noCopy = flag(value);
+                case "volume-subpath" -> subpath = value;
+                case "volume-driver" -> driver = value;
+                case "volume-opt" -> driverOptions.add(value);
+                case "volume-label" -> labels.add(value);
+                case "tmpfs-size" -> sizeBytes = Numbers.bytes(value);
+                case "tmpfs-mode" -> mode = octal(value);
+                default ->
+                        throw unknown(
+                                key,
+                                "type, source, target, readonly, bind-propagation, bind-nonrecursive, volume-driver,"
+                                        + " volume-opt, volume-label, volume-nocopy, volume-subpath, tmpfs-size, tmpfs-mode");
+            }
+        }
         if (!List.of("volume", "bind", "tmpfs").contains(type)) {
             throw new IllegalArgumentException(
                     "the type is volume, bind or tmpfs, not '" + type + "'");
         }
-        for (String other : List.of("Volume", "Bind", "Tmpfs")) {
-            if (mount.has(other + "Options") && !other.equalsIgnoreCase(type)) {
-                throw new IllegalArgumentException(
-                        "a " + type + " has no " + other.toLowerCase(Locale.ROOT) + "-… keys");
+        for (String other : List.of("volume", "bind", "tmpfs")) {
+            if (prefixes.contains(other) && !other.equals(type)) {
+                throw new IllegalArgumentException("a " + type + " has no " + other + "-… keys");
             }
         }
-        if (type.equals("bind") && !mount.text("Source").startsWith("/")) {
+        if (type.equals("bind") && !source.startsWith("/")) {
             throw new IllegalArgumentException(
                     "the source of a bind is an absolute path on the nodes");
         }
-        return requiring(mount, "Target", "target");
+        return new Mount(
+                type,
+                source,
+                required(target, "target"),
+                readOnly,
+                consistency,
+                propagation,
+                nonRecursive,
+                false,
+                prefixes.contains("volume")
+                        ? new Mount.VolumeOptions(
+                                noCopy,
+                                KeyValues.of(labels),
+                                driver,
+                                KeyValues.of(driverOptions),
+                                subpath)
+                        : null,
+                prefixes.contains("tmpfs")
+                        ? new Mount.TmpfsOptions(sizeBytes, mode, List.of())
+                        : null);
     }
 
-    /// @param kind `Secret` or `Config`
-    static JsonObject file(String kind, String text) {
-        String name = kind + "Name";
-        JsonObject file =
-                JsonObject.empty()
-                        .put("0", "File", "UID")
-                        .put("0", "File", "GID")
-                        .put(READABLE_BY_ALL, "File", "Mode");
-        fields(
-                text.contains("=") ? text : "source=" + text,
-                (key, value) -> {
-                    switch (key) {
-                        case "source", "src" -> file.put(value, name);
-                        case "target" -> file.put(value, "File", "Name");
-                        case "uid" -> file.put(value, "File", "UID");
-                        case "gid" -> file.put(value, "File", "GID");
-                        case "mode" -> file.put(octal(value), "File", "Mode");
-                        default -> throw unknown(key, "source, target, uid, gid, mode");
-                    }
-                });
-        requiring(file, name, "source");
-        return file.text("File", "Name").isEmpty()
-                ? file.put(file.text(name), "File", "Name")
-                : file;
+    /// A secret or config, without its id.
+    static FileReference file(String text) {
+        String name = "";
+        String target = "";
+        String uid = "0";
+        String gid = "0";
+        long mode = READABLE_BY_ALL;
+        for (Map.Entry<String, String> field :
+                fields(text.contains("=") ? text : "source=" + text)) {
+            String value = field.getValue();
+            switch (field.getKey()) {
+                case "source", "src" -> name = value;
+                case "target" -> target = value;
+                case "uid" -> uid = value;
+                case "gid" -> gid = value;
+                case "mode" -> mode = octal(value);
+                default -> throw unknown(field.getKey(), "source, target, uid, gid, mode");
+            }
+        }
+        return new FileReference(
+                "", required(name, "source"), target.isEmpty() ? name : target, uid, gid, mode);
     }
 
-    static JsonObject network(String text) {
-        JsonObject network = JsonObject.empty();
+    static NetworkAttachmentConfig network(String text) {
+        String name = "";
         var aliases = new ArrayList<String>();
-        fields(
-                text.contains("=") ? text : "name=" + text,
-                (key, value) -> {
-                    switch (key) {
-                        case "name" -> network.put(value, "Target");
-                        case "alias" -> aliases.add(value);
-                        case "driver-opt" -> putPair(network, value, "DriverOpts");
-                        default -> throw unknown(key, "name, alias, driver-opt");
-                    }
-                });
-        return requiring(
-                aliases.isEmpty() ? network : network.put(aliases, "Aliases"), "Target", "name");
+        var options = new ArrayList<String>();
+        for (Map.Entry<String, String> field : fields(text.contains("=") ? text : "name=" + text)) {
+            switch (field.getKey()) {
+                case "name" -> name = field.getValue();
+                case "alias" -> aliases.add(field.getValue());
+                case "driver-opt" -> options.add(field.getValue());
+                default -> throw unknown(field.getKey(), "name, alias, driver-opt");
+            }
+        }
+        return new NetworkAttachmentConfig(required(name, "name"), aliases, KeyValues.of(options));
     }
 
     private static Matcher matching(String pattern, String text, String example) {
@@ -174,7 +198,7 @@ final class SpecElements {
         return parts;
     }
 
-    static JsonObject ulimit(String text) {
+    static String ulimit(String text) {
         Matcher parts =
                 matching("([a-z]+)=(-1|\\d{1,18})(?::(-1|\\d{1,18}))?", text, "nofile=1024:4096");
         long soft = Long.parseLong(parts.group(2));
@@ -182,22 +206,16 @@ final class SpecElements {
         if (Long.compareUnsigned(soft, hard) > 0) {
             throw new IllegalArgumentException("the soft limit is above the hard one");
         }
-        return JsonObject.empty().put(parts.group(1), "Name").put(soft, "Soft").put(hard, "Hard");
+        return parts.group(1) + "=" + soft + ":" + hard;
     }
 
-    static JsonObject preference(String text) {
-        return JsonObject.empty()
-                .put(
-                        matching("spread=(.+)", text, "spread=node.labels.zone").group(1),
-                        "Spread",
-                        "SpreadDescriptor");
+    static String preference(String text) {
+        return matching("spread=(.+)", text, "spread=node.labels.zone").group(1);
     }
 
-    static JsonObject genericResource(String text) {
+    static GenericResource genericResource(String text) {
         Matcher parts = matching("([^=]+)=(\\d{1,18})", text, "gpu=1");
-        return JsonObject.empty()
-                .put(parts.group(1), "DiscreteResourceSpec", "Kind")
-                .put(Long.parseLong(parts.group(2)), "DiscreteResourceSpec", "Value");
+        return new GenericResource(parts.group(1), "", Long.parseLong(parts.group(2)));
     }
 
     /// As a line of `/etc/hosts`.

@@ -11,6 +11,7 @@ import belt.http.testkit.Program;
 import belt.http.testkit.RawClient;
 import belt.model.Cluster;
 import belt.model.Service;
+import belt.spec.json.Words;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
@@ -194,7 +195,13 @@ class SwarmCliIT extends ClusterCli {
         assertThat(run("service", "inspect", "--format", image(), "web")).isEqualTo("hello:2");
         Await.until(
                 "all tasks are replaced",
-                () -> node.api().services().require("web").updateState(),
+                () ->
+                        node.api()
+                                .services()
+                                .require("web")
+                                .updateStatus()
+                                .map(status -> Words.of(status.state()))
+                                .orElse(""),
                 "completed"::equals);
         assertThat(run("service", "ps", "web")).contains(" \\_ web.1");
         run("service", "rollback", "-d", "web");

@@ -153,7 +153,7 @@ class SystemStateTest {
                         List.of(
                                 () ->
                                         ci.services()
-                                                .changeTyped(
+                                                .change(
                                                         "belt-autoscale",
                                                         ServiceSpec::forceUpdated),
                                 () ->

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
 import belt.daemon.testkit.FakeTasks.Step;
+import belt.model.ServiceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,12 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestClusterTest {
-    private static JsonObject service(String name, long replicas) {
-        return JsonObject.empty()
-                .put(name, "Name")
-                .put(name + ":1", "TaskTemplate", "ContainerSpec", "Image")
-                .put(1L, "TaskTemplate", "RestartPolicy", "Delay")
-                .put(replicas, "Mode", "Replicated", "Replicas");
+    private static ServiceSpec service(String name, long replicas) {
+        return ServiceSpec.ofImage(name, name + ":1")
+                .withReplicas(replicas)
+                .changeTask(
+                        task -> task.withRestart(task.restart().withDelay(Duration.ofNanos(1))));
     }
 
     private static List<TaskSummary> tasks(TestCluster cluster, String service) {

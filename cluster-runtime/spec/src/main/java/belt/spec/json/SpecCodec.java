@@ -7,6 +7,7 @@ import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
+import belt.model.TaskSpec;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class SpecCodec<T> {
     public static final SpecCodec<ServiceSpec> SERVICE =
             new SpecCodec<>(ServiceSpecJson::read, ServiceSpecJson::members);
+    public static final SpecCodec<TaskSpec> TASK =
+            new SpecCodec<>(
+                    TaskSpecJson::read, (out, task) -> TaskSpecJson.members(out, task, true));
     public static final SpecCodec<NetworkSpec> NETWORK =
             new SpecCodec<>(NetworkSpecJson::read, NetworkSpecJson::members);
     public static final SpecCodec<NodeSpec> NODE =

@@ -7,7 +7,6 @@ import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.RestartCondition;
 import belt.model.Role;
-import belt.model.ServiceMode;
 import belt.model.UpdateOrder;
 import belt.spec.ApiError;
 import java.util.Locale;
@@ -20,16 +19,6 @@ public final class Words {
     /// `READY` → `ready`, `ROLLBACK_STARTED` → `rollback_started`.
     public static String of(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    /// `replicated`, `global`, `replicated-job`, `global-job`.
-    public static String of(ServiceMode mode) {
-        return switch (mode) {
-            case ServiceMode.Replicated _ -> "replicated";
-            case ServiceMode.Global _ -> "global";
-            case ServiceMode.ReplicatedJob _ -> "replicated-job";
-            case ServiceMode.GlobalJob _ -> "global-job";
-        };
     }
 
     /// `STOP_FIRST` → `stop-first`.

@@ -2,11 +2,15 @@ package belt.operations.applications.object;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
-import belt.client.JsonObject;
 import belt.client.NetworkSummary;
-import belt.client.ServiceField;
 import belt.core.BeltException;
+import belt.model.Edit;
+import belt.model.FileReference;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.stack.Reconciler;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +18,6 @@ import java.util.stream.Collectors;
 
 /// Collects what people changed in a cluster, each object as the latest of the changes left it.
 public final class ChangeRecorder {
-    private static final String[] CONTAINER = ServiceField.container();
 
     private ChangeRecorder() {}
 
@@ -26,20 +29,26 @@ public final class ChangeRecorder {
                         .collect(
                                 Collectors.toMap(
                                         NetworkSummary::id, NetworkSummary::name, (a, _) -> a));
-        var networks = new LinkedHashMap<String, JsonObject>();
-        var services = new LinkedHashMap<String, JsonObject>();
-        var nodes = new LinkedHashMap<String, JsonObject>();
-        Map<String, Map<String, JsonObject>> kinds =
+        var networks = new LinkedHashMap<String, NetworkSpec>();
+        var services = new LinkedHashMap<String, ServiceSpec>();
+        var nodes = new LinkedHashMap<String, NodeSettings>();
+        Map<String, Map<String, ?>> kinds =
                 Map.of("network", networks, "service", services, "node", nodes);
         for (HistoryEntry entry : client.system().history()) {
-            Map<String, JsonObject> objects = kinds.get(entry.kind());
+            Map<String, ?> objects = kinds.get(entry.kind());
             if (entry.number() < since || objects == null) {
                 continue;
             }
             objects.remove(entry.name());
-            JsonObject after = entry.after();
-            if (after != null) {
-                objects.put(entry.name(), portable(entry.kind(), after, networkNames));
+            switch (entry.edit()) {
+                case Edit.OfNetwork(_, _, var spec) when spec != null ->
+                        networks.put(entry.name(), spec.withLabels(withoutMarks(spec.labels())));
+                case Edit.OfService(_, _, var spec) when spec != null ->
+                        services.put(entry.name(), portable(spec, networkNames));
+                case Edit.OfNode(_, _, _, var spec) when spec != null ->
+                        nodes.put(
+                                entry.name(), new NodeSettings(spec.labels(), spec.availability()));
+                default -> {}
             }
         }
         if (networks.isEmpty() && services.isEmpty() && nodes.isEmpty()) {
@@ -52,36 +61,23 @@ public final class ChangeRecorder {
     }
 
     /// Without ids, which another cluster does not know.
-    private static JsonObject portable(
-            String kind, JsonObject spec, Map<String, String> networkNames) {
-        JsonObject portable = JsonObject.of(spec.members());
-        if (kind.equals("node")) {
-            return JsonObject.empty()
-                    .put(spec.textMap("Labels"), "Labels")
-                    .put(spec.text("Availability"), "Availability");
-        }
-        // those with which belt up knows what it made
-        Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
-        labels.keySet().removeIf(each -> each.startsWith(Reconciler.MARKS));
-        portable.put(labels, "Labels");
-        if (kind.equals("service")) {
-            List<JsonObject> networks = portable.objects(ServiceField.NETWORKS.path());
-            networks.forEach(network ->
-                    network.put(
-                            networkNames.getOrDefault(
-                                    network.text("Target"), network.text("Target")),
-                            "Target"));
-            if (!networks.isEmpty()) {
-                portable.put(networks, ServiceField.NETWORKS.path());
-            }
-            for (String member : List.of("Secret", "Config")) {
-                List<JsonObject> files = portable.objects(CONTAINER[0], CONTAINER[1], member + "s");
-                files.forEach(file -> file.remove(member + "ID"));
-                if (!files.isEmpty()) {
-                    portable.put(files, CONTAINER[0], CONTAINER[1], member + "s");
-                }
-            }
-        }
-        return portable;
+    private static ServiceSpec portable(ServiceSpec spec, Map<String, String> networkNames) {
+        return spec.withLabels(withoutMarks(spec.labels()))
+                .withNetworkNames(networkNames)
+                .changeContainer(container ->
+                        container
+                                .secrets(withoutIds(spec.container().secrets()))
+                                .configs(withoutIds(spec.container().configs())));
+    }
+
+    private static List<FileReference> withoutIds(List<FileReference> files) {
+        return files.stream().map(file -> file.withId("")).toList();
+    }
+
+    /// Removes the labels by which `belt up` recognizes its objects.
+    private static Map<String, String> withoutMarks(Map<String, String> labels) {
+        var kept = new HashMap<>(labels);
+        kept.keySet().removeIf(each -> each.startsWith(Reconciler.MARKS));
+        return kept;
     }
 }

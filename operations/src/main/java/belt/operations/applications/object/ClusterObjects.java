@@ -1,77 +1,28 @@
 package belt.operations.applications.object;
 
-import belt.client.JsonObject;
-import belt.core.BeltException;
-import java.io.IOException;
-import java.util.LinkedHashMap;
+import belt.model.Availability;
+import belt.model.NetworkSpec;
+import belt.model.NodeSpec;
+import belt.model.ServiceSpec;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// Objects of a cluster as they shall be, by name. Secrets and configs are referred to by name; their content is not
-/// here.
+/// The desired objects of a cluster, by name. Services refer to secrets and configs by name.
 ///
-/// @param networks bodies that create them
-/// @param services specs
-/// @param nodes specs by host name, of which labels and availability count
+/// @param nodes by host name
 public record ClusterObjects(
-        Map<String, JsonObject> networks,
-        Map<String, JsonObject> services,
-        Map<String, JsonObject> nodes) {
-    private static final String[] REPLICAS = {"Mode", "Replicated", "Replicas"};
-    private static final Set<String> SECTIONS = Set.of("networks", "services", "nodes");
-
-    /// Reads the JSON that {@link #data} became.
-    ///
-    /// @param source what to call it in a message
-    public static ClusterObjects read(byte[] text, String source) {
-        JsonObject data;
-        try {
-            data = JsonObject.parse(text);
-        } catch (IOException e) {
-            throw new BeltException.InvalidInput(
-                    ObjectProblem.UNREADABLE, source + " is no JSON: " + e.getMessage(), e);
+        Map<String, NetworkSpec> networks,
+        Map<String, ServiceSpec> services,
+        Map<String, NodeSettings> nodes) {
+    /// @param labels are added to those of the node
+    /// @param availability null to keep it
+    public record NodeSettings(Map<String, String> labels, @Nullable Availability availability) {
+        NodeSpec applyTo(NodeSpec spec) {
+            var all = new HashMap<>(spec.labels());
+            all.putAll(labels);
+            return spec.withLabels(all)
+                    .withAvailability(availability == null ? spec.availability() : availability);
         }
-        for (String section : data.members().keySet()) {
-            if (!SECTIONS.contains(section)) {
-                throw new BeltException.InvalidInput(
-                                ObjectProblem.UNREADABLE,
-                                source + " has a section '" + section + "'")
-                        .withDetail("the sections are networks, services, nodes");
-            }
-        }
-        return new ClusterObjects(
-                section(data, "networks"), section(data, "services"), section(data, "nodes"));
-    }
-
-    private static Map<String, JsonObject> section(JsonObject data, String name) {
-        var objects = new LinkedHashMap<String, JsonObject>();
-        data.object(name)
-                .members()
-                .keySet()
-                .forEach(
-                        key -> objects.put(key, numbered(data.object(name, key).put(key, "Name"))));
-        return objects;
-    }
-
-    /// A playbook's variable may arrive as a text.
-    private static JsonObject numbered(JsonObject spec) {
-        return spec.text(REPLICAS).matches("\\d{1,9}")
-                ? spec.put(Long.parseLong(spec.text(REPLICAS)), REPLICAS)
-                : spec;
-    }
-
-    /// For files and programs.
-    public Map<String, Object> data() {
-        var data = new LinkedHashMap<String, Object>();
-        data.put("networks", plain(networks));
-        data.put("services", plain(services));
-        data.put("nodes", plain(nodes));
-        return data;
-    }
-
-    private static Map<String, Object> plain(Map<String, JsonObject> objects) {
-        var plain = new LinkedHashMap<String, Object>();
-        objects.forEach((name, spec) -> plain.put(name, spec.members()));
-        return plain;
     }
 }

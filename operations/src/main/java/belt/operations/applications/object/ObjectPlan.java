@@ -1,14 +1,11 @@
 package belt.operations.applications.object;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.model.NetworkSpec;
-import belt.model.NodeSpec;
-import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.LiveStack;
@@ -16,7 +13,6 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,24 +24,17 @@ import java.util.Map;
 /// @param nodes settings of nodes that differ, by host name
 /// @param nodeChanges what differs there, a line each
 public record ObjectPlan(
-        StackPlan stack, Map<String, JsonObject> nodes, List<PlannedChange> nodeChanges) {
+        StackPlan stack, Map<String, NodeSettings> nodes, List<PlannedChange> nodeChanges) {
     public ObjectPlan {
         nodeChanges = List.copyOf(nodeChanges);
     }
 
     /// Compares them with a cluster. Nodes that it does not have are named and left out.
     public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
-        var networks = new LinkedHashMap<String, NetworkSpec>();
-        objects.networks()
-                .forEach((name, body) ->
-                        networks.put(name, SpecCodec.NETWORK.decode(body.members())));
-        var services = new LinkedHashMap<String, ServiceSpec>();
-        objects.services()
-                .forEach((name, body) ->
-                        services.put(name, SpecCodec.SERVICE.decode(body.members())));
-        var spec = StackSpec.ofObjects(networks, services);
+        objects.services().values().forEach(client.services()::requireSupport);
+        var spec = StackSpec.ofObjects(objects.networks(), objects.services());
         StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
-        var nodes = new LinkedHashMap<String, JsonObject>();
+        var nodes = new LinkedHashMap<String, NodeSettings>();
         var changes = new ArrayList<PlannedChange>();
         objects.nodes()
                 .forEach((name, wanted) -> {
@@ -59,22 +48,13 @@ public record ObjectPlan(
                         return;
                     }
                     List<String> differences =
-                            SpecDiff.lines(node.spec(), over(node.spec(), wanted));
+                            SpecDiff.lines(node.spec(), wanted.applyTo(node.spec()));
                     changes.add(PlannedChange.ofFields("node", name, differences));
                     if (!differences.isEmpty()) {
                         nodes.put(name, wanted);
                     }
                 });
         return new ObjectPlan(stack, nodes, changes);
-    }
-
-    private static NodeSpec over(NodeSpec spec, JsonObject wanted) {
-        Map<String, String> labels = new LinkedHashMap<>(spec.labels());
-        labels.putAll(wanted.textMap("Labels"));
-        NodeSpec changed = spec.withLabels(labels);
-        return wanted.text("Availability").isEmpty()
-                ? changed
-                : changed.withAvailability(SpecCodec.NODE.decode(wanted.members()).availability());
     }
 
     /// What new constraints, labels and availabilities do to tasks and their data.
@@ -85,7 +65,7 @@ public record ObjectPlan(
         Forecast forecast = stack.applyTo(Forecast.of(client));
         nodes.forEach((name, wanted) -> {
             NodeSummary node = client.nodes().require(name);
-            forecast.change(node, over(node.spec(), wanted));
+            forecast.change(node, wanted.applyTo(node.spec()));
         });
         return forecast.result();
     }
@@ -100,6 +80,6 @@ public record ObjectPlan(
     public void run(StackRun run, Apis apis) throws InterruptedException {
         stack.execute(run);
         ClusterClient changes = apis.manager().client();
-        nodes.forEach((name, wanted) -> changes.nodes().change(name, spec -> over(spec, wanted)));
+        nodes.forEach((name, wanted) -> changes.nodes().change(name, wanted::applyTo));
     }
 }

@@ -89,7 +89,7 @@ public final class Forecast {
 
         for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
-            scheduling.put(service.id(), service.typedSpec());
+            scheduling.put(service.id(), service.spec());
         }
         claims = new ForecastClaims(client.volumes().claims(), services.values());
     }
@@ -186,7 +186,7 @@ public final class Forecast {
         ServiceSummary service = services.get(id);
         if (service != null) {
             Placement before = scheduling.of(id);
-            ServiceSpec spec = change.apply(service.typedSpec());
+            ServiceSpec spec = change.apply(service.spec());
             scheduling.put(id, spec);
             changed.addAll(claims.put(spec));
             if (!before.equals(scheduling.of(id))) {
@@ -405,7 +405,7 @@ public final class Forecast {
         for (TaskSummary task : tasks.live(node.key())) {
             ServiceSummary service = services.get(task.serviceId());
             if (service != null
-                    && !service.typedSpec().mode().isPerNode()
+                    && !service.spec().mode().isPerNode()
                     && (drained.contains(node.key())
                             || !scheduling.of(service.id()).allows(node))) {
                 evicted.computeIfAbsent(service, _ -> new ArrayList<>()).add(task);
@@ -452,7 +452,7 @@ public final class Forecast {
     }
 
     private static boolean neverRestarts(ServiceSummary service) {
-        return service.typedSpec().replicated() && service.typedSpec().task().restart().isNever();
+        return service.spec().replicated() && service.spec().task().restart().isNever();
     }
 
     /// The constraint that the fewest of these nodes meet.
@@ -487,7 +487,7 @@ public final class Forecast {
                             .toList();
             own.forEach(task -> leaveData(service, task, node));
             Placement placement = scheduling.of(service.id());
-            if (!service.typedSpec().replicated()
+            if (!service.spec().replicated()
                     || placement.constraints().isEmpty()
                     || !placement.allows(node)) {
                 continue;
@@ -496,7 +496,7 @@ public final class Forecast {
                     && nodes.values().stream()
                             .noneMatch(
                                     other -> other.present() != null && placement.allows(other))) {
-                LocalMount.in(service.typedSpec().task())
+                LocalMount.in(service.spec().task())
                         .forEach(mount ->
                                 data.add(new Relocation.Data(mount, service.name(), node.name())));
             }

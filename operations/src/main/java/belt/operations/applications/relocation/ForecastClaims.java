@@ -23,7 +23,7 @@ final class ForecastClaims {
 
     ForecastClaims(List<ClaimSummary> stored, Collection<ServiceSummary> services) {
         stored.forEach(claim -> claims.put(claim.volume(), claim));
-        services.forEach(each -> before.put(each.name(), new ServiceVolumes(each.typedSpec())));
+        services.forEach(each -> before.put(each.name(), new ServiceVolumes(each.spec())));
         after.putAll(before);
     }
 

@@ -24,8 +24,8 @@ public record LocalMount(String type, String source) {
 
     /// Those of a service that stay behind when its claimed volumes move.
     public static List<LocalMount> unclaimed(ServiceSummary service, List<ClaimSummary> claims) {
-        var volumes = new ServiceVolumes(service.typedSpec());
-        return in(service.typedSpec().task()).stream()
+        var volumes = new ServiceVolumes(service.spec());
+        return in(service.spec().task()).stream()
                 .filter(mount -> {
                     String name = ClaimLabel.forService(mount.source(), service.name());
                     return !volumes.lists(name)

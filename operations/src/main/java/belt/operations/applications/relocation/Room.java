@@ -63,7 +63,7 @@ public final class Room {
         this.scheduling = new Scheduling(client, tasks);
         for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
-            scheduling.put(service.id(), service.typedSpec());
+            scheduling.put(service.id(), service.spec());
         }
     }
 
@@ -132,7 +132,7 @@ public final class Room {
     }
 
     private static boolean isGlobal(ServiceSummary service) {
-        return service.typedSpec().mode().isPerNode();
+        return service.spec().mode().isPerNode();
     }
 
     /// Puts waiting tasks on new machines, beside the tasks of global services.
@@ -151,7 +151,7 @@ public final class Room {
                         fresh.memoryBytes());
         List<Placement> everywhere =
                 services.values().stream()
-                        .filter(each -> each.typedSpec().global())
+                        .filter(each -> each.spec().global())
                         .map(each -> scheduling.of(each.id()))
                         .filter(each -> each.allows(node))
                         .toList();
@@ -211,7 +211,7 @@ public final class Room {
         Stream<LocalMount> resting =
                 services.values().stream()
                         .filter(service ->
-                                service.typedSpec().replicated()
+                                service.spec().replicated()
                                         && service.desired() == 0
                                         && scheduling.of(service.id()).allows(PlannedNode.of(node)))
                         .flatMap(service -> LocalMount.unclaimed(service, claims).stream());
@@ -251,7 +251,7 @@ public final class Room {
         return tasks.live(node.id()).stream()
                 .filter(task ->
                         services.containsKey(task.serviceId())
-                                && !service(task.serviceId()).typedSpec().global())
+                                && !service(task.serviceId()).spec().global())
                 .toList();
     }
 
@@ -279,8 +279,8 @@ public final class Room {
     /// A job would begin again, and a service that runs nowhere else would be interrupted.
     private boolean mayMove(TaskSummary task, List<TaskSummary> ofNode) {
         ServiceSummary service = service(task.serviceId());
-        return service.typedSpec().replicated()
-                && !service.typedSpec().task().restart().isNever()
+        return service.spec().replicated()
+                && !service.spec().task().restart().isNever()
                 && !Convergence.isUpdating(service)
                 && service.running()
                         > ofNode.stream()

@@ -99,7 +99,7 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
     public Optional<NodeSummary> findNode(ClusterClient manager) {
         var others = new HashMap<String, Placement>();
         for (ServiceSummary service : manager.services().list()) {
-            Placement placement = Placement.of(service.typedSpec());
+            Placement placement = Placement.of(service.spec());
             if (placement.needsRoom() && !serviceNames().contains(service.name())) {
                 others.put(service.id(), placement);
             }

@@ -109,7 +109,7 @@ public final class RouteStates {
                     route.place() + " waits for the leader to configure the proxy",
                     leadersLog());
         }
-        List<FileReference> wanted = proxy.get().typedSpec().container().configs();
+        List<FileReference> wanted = proxy.get().spec().container().configs();
         Predicate<TaskSummary> current = task -> task.spec().container().configs().equals(wanted);
         List<TaskSummary> serving =
                 tasks.stream()
@@ -158,7 +158,7 @@ public final class RouteStates {
 
     private RouteState secured(String service, Route route, ServiceSummary running) {
         Set<String> shown =
-                running.typedSpec().container().secrets().stream()
+                running.spec().container().secrets().stream()
                         .map(FileReference::id)
                         .collect(Collectors.toSet());
         Optional<Instant> expires =

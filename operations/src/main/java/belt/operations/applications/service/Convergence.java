@@ -228,7 +228,7 @@ public final class Convergence {
                 progress.done(name, run.text());
                 return true;
             }
-            if (run.failed() && now.typedSpec().task().restart().isNever()) {
+            if (run.failed() && now.spec().task().restart().isNever()) {
                 progress.failed(name, run.error());
                 throw Stalled.problem(
                         client, name, new StallDetector.Stall(run.error(), run.open()));
@@ -243,7 +243,7 @@ public final class Convergence {
                 ServiceSummary now,
                 List<TaskSummary> tasks,
                 Progress progress) {
-            stalls.look(tasks, now.typedSpec().task().restart().delayOrDefault(), clock.instant())
+            stalls.look(tasks, now.spec().task().restart().delayOrDefault(), clock.instant())
                     // a new leader places no task on nodes that have not found it yet
                     .filter(stall ->
                             !stall.attempts().isEmpty()
@@ -292,7 +292,7 @@ public final class Convergence {
     }
 
     private static Duration monitor(ServiceSummary service) {
-        return Optional.ofNullable(service.typedSpec().update())
+        return Optional.ofNullable(service.spec().update())
                 .map(UpdateConfig::monitor)
                 .filter(Duration::isPositive)
                 .orElse(ServiceDefaults.MONITOR);
@@ -361,7 +361,7 @@ public final class Convergence {
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.EPOCH);
         boolean mayEnd =
-                service.typedSpec().task().restart().conditionOrDefault() != RestartCondition.ANY;
+                service.spec().task().restart().conditionOrDefault() != RestartCondition.ANY;
         long ended =
                 (mayEnd ? sample.omitted(TaskState.COMPLETE, TaskState.SHUTDOWN) : 0)
                         + bySlot.values().stream()
@@ -393,7 +393,7 @@ public final class Convergence {
             ServiceSummary service,
             Map<String, TaskSummary> bySlot,
             long ended) {
-        if (!service.typedSpec().global()) {
+        if (!service.spec().global()) {
             return service.desired();
         }
         if (bySlot.isEmpty()) {

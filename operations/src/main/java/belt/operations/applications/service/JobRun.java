@@ -28,7 +28,7 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
         var places = new HashMap<String, Boolean>();
         List<TaskSummary> present =
                 tasks.stream().filter(task -> task.jobIteration() == run).toList();
-        boolean global = service.typedSpec().mode().isPerNode();
+        boolean global = service.spec().mode().isPerNode();
         present.forEach(task -> places.merge(place(task, global), done(task), Boolean::logicalOr));
         List<TaskSummary> open =
                 present.stream().filter(task -> !isDone(places, place(task, global))).toList();
@@ -66,7 +66,7 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
     }
 
     private static long wanted(ServiceSummary service, int places) {
-        if (service.typedSpec().mode() instanceof ServiceMode.ReplicatedJob job) {
+        if (service.spec().mode() instanceof ServiceMode.ReplicatedJob job) {
             return job.totalCompletions();
         }
         return places == 0 ? -1 : places;

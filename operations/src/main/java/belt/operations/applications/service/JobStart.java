@@ -15,6 +15,6 @@ public final class JobStart {
 
     /// Starts a run now, also if it has a schedule.
     public static void start(ClusterClient manager, ServiceSummary job) {
-        manager.services().changeTyped(job.id(), ServiceSpec::forceUpdated);
+        manager.services().change(job.id(), ServiceSpec::forceUpdated);
     }
 }

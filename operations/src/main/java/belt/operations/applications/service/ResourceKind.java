@@ -1,17 +1,16 @@
 package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NetworkSummary;
-import belt.client.ServiceField;
+import belt.client.ServiceResource;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.FileReference;
 import belt.model.ServiceSpec;
 import belt.operations.workspace.state.StateProblem;
-import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,19 +19,9 @@ import java.util.stream.Collectors;
 
 /// What services refer to by name, and how the API finds and removes it.
 public enum ResourceKind {
-    SECRET("Secrets", "SecretName", "SecretID"),
-    CONFIG("Configs", "ConfigName", "ConfigID"),
-    NETWORK("Networks", "Target", "Target");
-
-    private final String list;
-    private final String nameMember;
-    private final String idMember;
-
-    ResourceKind(String list, String nameMember, String idMember) {
-        this.list = list;
-        this.nameMember = nameMember;
-        this.idMember = idMember;
-    }
+    SECRET,
+    CONFIG,
+    NETWORK;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);
@@ -48,31 +37,20 @@ public enum ResourceKind {
     }
 
     /// All that the cluster has; networks of single nodes are left out.
-    public List<Resource> list(ClusterClient client) {
-        return file().map(kind ->
-                        client.files().list(kind).stream()
-                                .map(each ->
-                                        new Resource(
-                                                each.id(),
-                                                each.name(),
-                                                each.labels(),
-                                                each.document())))
+    public List<ServiceResource> list(ClusterClient client) {
+        return file().map(kind -> List.<ServiceResource>copyOf(client.files().list(kind)))
                 .orElseGet(() ->
-                        client.networks().list().stream()
-                                .filter(NetworkSummary::swarm)
-                                .map(each ->
-                                        new Resource(
-                                                each.id(),
-                                                each.name(),
-                                                each.labels(),
-                                                each.document())))
-                .toList();
+                        List.copyOf(
+                                client.networks().list().stream()
+                                        .filter(NetworkSummary::swarm)
+                                        .toList()));
     }
 
     /// @param word a name, else the beginning of exactly one id
     /// @throws BeltException.NotFound naming the nearest names
-    public Resource require(List<Resource> all, String word) {
-        List<Resource> byId = all.stream().filter(each -> each.id().startsWith(word)).toList();
+    public ServiceResource require(List<ServiceResource> all, String word) {
+        List<ServiceResource> byId =
+                all.stream().filter(each -> each.id().startsWith(word)).toList();
         return all.stream()
                 .filter(each -> each.name().equals(word))
                 .findFirst()
@@ -83,28 +61,23 @@ public enum ResourceKind {
                 .orElseThrow(() -> unknown(all, word));
     }
 
-    private BeltException unknown(List<Resource> all, String word) {
+    private BeltException unknown(List<ServiceResource> all, String word) {
         var problem =
                 new BeltException.NotFound(
                         StateProblem.NO_MATCH, "there is no " + word() + " '" + word + "'");
-        String hint = Nearest.hint(word, all.stream().map(Resource::name).toList());
+        String hint = Nearest.hint(word, all.stream().map(ServiceResource::name).toList());
         return (hint.isEmpty() ? problem : problem.withDetail(hint))
                 .withRemedy("belt " + word() + " ls");
     }
 
-    public void remove(ClusterClient changes, Resource resource) {
+    public void remove(ClusterClient changes, ServiceResource resource) {
         file().ifPresentOrElse(
                         kind -> changes.files().remove(kind, resource.id()),
                         () -> changes.networks().remove(resource.id()));
     }
 
-    /// Where a service's spec lists those that it uses.
-    public String[] path() {
-        return this == NETWORK ? ServiceField.task(list) : ServiceField.container(list);
-    }
-
     /// The names of the services that use it.
-    public List<String> users(Resource resource, List<ServiceSummary> services) {
+    public List<String> users(ServiceResource resource, List<ServiceSummary> services) {
         return services.stream()
                 .filter(service -> uses(service, resource))
                 .map(ServiceSummary::name)
@@ -112,55 +85,59 @@ public enum ResourceKind {
                 .toList();
     }
 
-    private boolean uses(ServiceSummary service, Resource resource) {
-        if (resource.document().flag("Ingress")) { // no spec names it
-            return service.document().objects("Endpoint", "VirtualIPs").stream()
-                    .anyMatch(each -> each.text("NetworkID").equals(resource.id()));
+    private boolean uses(ServiceSummary service, ServiceResource resource) {
+        ServiceSpec spec = service.spec();
+        if (this != NETWORK) {
+            return references(spec).stream()
+                    .anyMatch(each ->
+                            each.id().equals(resource.id()) || each.name().equals(resource.name()));
         }
-        return service.spec().objects(path()).stream().anyMatch(each -> refersTo(each, resource));
+        // no spec names the ingress network
+        return service.virtualAddresses().stream()
+                        .anyMatch(each -> each.network().equals(resource.id()))
+                || spec.task().networks().stream()
+                        .anyMatch(each ->
+                                each.target().equals(resource.id())
+                                        || each.target().equals(resource.name()));
     }
 
-    /// @param reference an element of the list at {@link #path}
-    public boolean refersTo(JsonObject reference, Resource resource) {
-        return reference.text(idMember).equals(resource.id())
-                || reference.text(nameMember).equals(resource.name());
+    private List<FileReference> references(ServiceSpec spec) {
+        return this == SECRET ? spec.container().secrets() : spec.container().configs();
     }
 
-    /// A copy of a service's spec in which each secret and config has its id, if the cluster has it: the API requires both
-    /// name and id.
-    public static JsonObject withFileIds(ClusterClient client, JsonObject spec) {
-        JsonObject whole = JsonObject.of(spec.members());
-        for (ResourceKind kind : List.of(SECRET, CONFIG)) {
-            List<JsonObject> references = whole.objects(kind.path());
-            if (!references.isEmpty()) {
-                Map<String, String> ids =
-                        kind.list(client).stream()
-                                .collect(Collectors.toMap(Resource::name, Resource::id));
-                references.forEach(each ->
-                        each.put(ids.getOrDefault(each.text(kind.nameMember), ""), kind.idMember));
-                whole.put(references, kind.path());
-            }
+    /// Fills in the ids of a spec's secrets and configs: the API requires both name and id. The id stays empty if the
+    /// cluster has no such file.
+    public static ServiceSpec withFileIds(ClusterClient client, ServiceSpec spec) {
+        return spec.changeContainer(container ->
+                container
+                        .secrets(SECRET.withIds(client, spec))
+                        .configs(CONFIG.withIds(client, spec)));
+    }
+
+    private List<FileReference> withIds(ClusterClient client, ServiceSpec spec) {
+        if (references(spec).isEmpty()) {
+            return List.of();
         }
-        return whole;
+        Map<String, String> ids =
+                list(client).stream()
+                        .collect(Collectors.toMap(ServiceResource::name, ServiceResource::id));
+        return references(spec).stream()
+                .map(each -> each.withId(ids.getOrDefault(each.name(), "")))
+                .toList();
     }
 
-    /// The same for names that were typed.
+    /// Like {@link #withFileIds}, for names that the user typed.
     ///
-    /// @throws BeltException.NotFound naming the nearest names, if the cluster lacks one
-    public static JsonObject requireFileIds(ClusterClient client, JsonObject spec) {
-        JsonObject whole = withFileIds(client, spec);
+    /// @throws BeltException.NotFound with the nearest names, if the cluster lacks one
+    public static ServiceSpec requireFileIds(ClusterClient client, ServiceSpec spec) {
+        ServiceSpec whole = withFileIds(client, spec);
         for (ResourceKind kind : List.of(SECRET, CONFIG)) {
-            for (JsonObject reference : whole.objects(kind.path())) {
-                if (reference.text(kind.idMember).isEmpty()) {
-                    throw kind.unknown(kind.list(client), reference.text(kind.nameMember));
+            for (FileReference reference : kind.references(whole)) {
+                if (reference.id().isEmpty()) {
+                    throw kind.unknown(kind.list(client), reference.name());
                 }
             }
         }
         return whole;
-    }
-
-    public static ServiceSpec withFileIds(ClusterClient client, ServiceSpec spec) {
-        return SpecCodec.SERVICE.decode(
-                withFileIds(client, JsonObject.of(SpecCodec.SERVICE.encode(spec))).members());
     }
 }

@@ -60,7 +60,7 @@ record ClaimChanges(ClusterClient manager) {
     /// Removes a claim that no service lists. The leader releases the others when their services are updated.
     void release(String volume) {
         if (manager.services().list().stream()
-                .noneMatch(each -> new ServiceVolumes(each.typedSpec()).lists(volume))) {
+                .noneMatch(each -> new ServiceVolumes(each.spec()).lists(volume))) {
             manager.volumes().claims().stream()
                     .filter(claim -> claim.volume().equals(volume))
                     .forEach(manager.volumes()::removeClaim);

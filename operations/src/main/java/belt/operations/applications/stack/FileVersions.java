@@ -155,7 +155,7 @@ final class FileVersions {
         List<String> updated = StackPlan.deployed(steps);
         var specs = new ArrayList<ServiceSpec>();
         for (ServiceSummary service : live.services()) {
-            specs.add(service.typedSpec());
+            specs.add(service.spec());
             // tasks of an unfinished update may still have the previous spec
             if (!updated.contains(service.name()) || hasUnfinishedUpdate(service)) {
                 service.previousSpec().ifPresent(specs::add);

@@ -117,7 +117,7 @@ public final class Images {
     /// The current spec of a service, if its image was written the same way.
     private static Optional<ServiceSpec> findUnchanged(LiveStack live, ServiceSpec spec) {
         return live.service(spec.name())
-                .map(ServiceSummary::typedSpec)
+                .map(ServiceSummary::spec)
                 .filter(before ->
                         StackSpec.writtenImage(spec)
                                 .equals(before.labels().get(StackSpec.IMAGE_LABEL)));

@@ -148,7 +148,7 @@ public final class StackChecks {
             boolean removed =
                     wanted.has(service.labels()) && leftovers.removesService(service.labels());
             if (!wanted.services().containsKey(service.name()) && !removed) {
-                ports(service.typedSpec()).forEach(port -> taken.put(port, service.name()));
+                ports(service.spec()).forEach(port -> taken.put(port, service.name()));
                 others.add(service);
             }
         }

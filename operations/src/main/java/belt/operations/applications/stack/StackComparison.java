@@ -49,7 +49,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         var used = new HashSet<String>();
         for (ServiceSummary service : live.services()) {
             if (!deployed.contains(service.name()) && own.service(service.name()).isEmpty()) {
-                TaskSpec task = service.typedSpec().task();
+                TaskSpec task = service.spec().task();
                 task.networks().forEach(network -> used.add(network.target()));
                 task.container().files().forEach(file -> used.add(file.id()));
             }
@@ -123,12 +123,11 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                 continue;
             }
             steps.put(name, update(before, spec));
-            List<String> had = StackRoutes.places(before.typedSpec());
+            List<String> had = StackRoutes.places(before.spec());
             List<String> has = StackRoutes.places(spec);
             if (!has.containsAll(had)) {
                 first.add(had.containsAll(has) ? 0 : first.size(), name);
-            } else if (!StackChecks.ports(spec)
-                    .containsAll(StackChecks.ports(before.typedSpec()))) {
+            } else if (!StackChecks.ports(spec).containsAll(StackChecks.ports(before.spec()))) {
                 first.add(name);
             }
         }
@@ -138,11 +137,11 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
 
     private StackStep update(ServiceSummary before, ServiceSpec spec) {
         StackChecks.requireSameMode(
-                wanted.source().place(ObjectName.service(spec.name())), before.typedSpec(), spec);
+                wanted.source().place(ObjectName.service(spec.name())), before.spec(), spec);
         Map<String, String> networks = live.networkNames();
         List<String> differences =
                 Reconciler.reconcile(
-                                before.typedSpec().withNetworkNames(networks),
+                                before.spec().withNetworkNames(networks),
                                 spec.withNetworkNames(networks),
                                 Ownership.WHOLE)
                         .lines();

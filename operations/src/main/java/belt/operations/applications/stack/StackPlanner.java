@@ -37,6 +37,7 @@ public final class StackPlanner {
     public StackPlan plan(ClusterClient manager, StackSpec stack, LiveStack all, Options options)
             throws InterruptedException {
         LiveStack live = all.withoutServices(options.ignored());
+        stack.services().values().forEach(manager.services()::requireSupport);
         // before registries are queried, which can take long
         StackChecks.check(stack, live, options.leftovers());
         ClaimPlan claims =

@@ -31,7 +31,7 @@ final class StackRoutes {
         var specs = new LinkedHashMap<String, ServiceSpec>();
         others.stream()
                 .filter(each -> !ProxyLabels.isProxy(each.labels()))
-                .forEach(each -> specs.put(each.name(), each.typedSpec()));
+                .forEach(each -> specs.put(each.name(), each.spec()));
         var taken = new HashMap<String, String>();
         specs.forEach((name, spec) -> places(spec).forEach(place -> taken.put(place, name)));
         specs.putAll(wanted.services());

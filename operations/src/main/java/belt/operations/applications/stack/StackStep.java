@@ -201,7 +201,7 @@ public sealed interface StackStep extends Step<StackRun> {
             ClusterClient manager = run.manager();
             ServiceSpec wanted = ResourceKind.withFileIds(manager, spec);
             manager.services()
-                    .changeTyped(
+                    .change(
                             id,
                             live -> {
                                 BackupSpecs.findPasswordWarning(live, spec)

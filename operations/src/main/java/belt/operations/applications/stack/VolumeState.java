@@ -47,7 +47,7 @@ public record VolumeState(
     public static VolumeState read(
             ClusterClient manager, List<ServiceSummary> services, Collection<ServiceSpec> specs) {
         List<ServiceVolumes> live =
-                services.stream().map(each -> new ServiceVolumes(each.typedSpec())).toList();
+                services.stream().map(each -> new ServiceVolumes(each.spec())).toList();
         List<String> names =
                 specs.stream().flatMap(spec -> new ServiceVolumes(spec).used().stream()).toList();
         if (names.isEmpty()) {
@@ -73,7 +73,7 @@ public record VolumeState(
                 }
             });
             for (ServiceSummary service : services) {
-                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.typedSpec())::uses)) {
+                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses)) {
                     addRunning(manager, service, copies);
                 }
             }
@@ -93,7 +93,7 @@ public record VolumeState(
     private static void addRunning(
             ClusterClient manager, ServiceSummary service, Map<String, Set<String>> copies) {
         for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(service.id())))) {
-            var volumes = new ServiceVolumes(service.typedSpec().withTask(task.spec()));
+            var volumes = new ServiceVolumes(service.spec().withTask(task.spec()));
             for (ServiceVolumes.VolumeMount mount : volumes.mounts()) {
                 if (task.running() && mount.plain()) {
                     copies.computeIfAbsent(

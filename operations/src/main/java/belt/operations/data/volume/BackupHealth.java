@@ -111,12 +111,7 @@ public record BackupHealth(
                 job.service()
                         .schedule()
                         .map(schedule ->
-                                schedule.after(
-                                        time.orElseGet(() ->
-                                                Instant.parse(
-                                                        job.service()
-                                                                .document()
-                                                                .text("CreatedAt")))))
+                                schedule.after(time.orElseGet(() -> job.service().createdAt())))
                         .filter(due -> due.plus(GRACE).isBefore(now));
         String name = job.volume();
         BiFunction<State, String, BackupHealth> health =

@@ -1,7 +1,6 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
-import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.shell.PackageScripts;
@@ -25,8 +24,7 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
     public static List<BackupJob> list(List<ServiceSummary> services) {
         return services.stream()
                 .flatMap(service ->
-                        BackupSettings.find(
-                                service.labels(), new ServiceDocument(service.spec()).command())
+                        BackupSettings.find(service.labels(), service.spec().command())
                                 .map(settings -> new BackupJob(service, settings))
                                 .stream())
                 .toList();

@@ -4,8 +4,6 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.LogStream;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -129,14 +127,12 @@ public final class BackupRepository {
                 manager()
                         .services()
                         .create(
-                                new ServiceDocument(job.service().spec())
-                                        .with(ServiceField.NAME, name)
-                                        .with(ServiceField.LABELS, labels)
-                                        .with(
-                                                ServiceField.CONSTRAINTS,
-                                                List.of("node.id==" + node.id()))
-                                        .withCommand(List.of("false"))
-                                        .json());
+                                job.service()
+                                        .spec()
+                                        .withName(name)
+                                        .withLabels(labels)
+                                        .withConstraints(List.of("node.id==" + node.id()))
+                                        .withCommand(List.of("false")));
         try {
             polling.require(
                     "job " + name + " has ended",
@@ -188,7 +184,7 @@ public final class BackupRepository {
         Instant limit = clock.instant().minus(LEFTOVER_AGE);
         for (ServiceSummary service : manager().services().list()) {
             if (service.labels().containsKey(RepositoryRequest.LABEL)
-                    && Instant.parse(service.document().text("CreatedAt")).isBefore(limit)
+                    && service.createdAt().isBefore(limit)
                     && findEnded(service.id())
                             .filter(task -> task.status().at().isBefore(limit))
                             .isPresent()) {

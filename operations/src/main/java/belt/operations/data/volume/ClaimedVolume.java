@@ -3,12 +3,12 @@ package belt.operations.data.volume;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.Mount;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import java.util.List;
@@ -55,9 +55,9 @@ public record ClaimedVolume(
     static List<String> usedBy(ServiceSummary service, long slot) {
         return Stream.concat(
                         ClaimLabel.written(service.labels()).stream(),
-                        service.spec().objects(ServiceField.container("Mounts")).stream()
-                                .filter(mount -> mount.text("Type").equals("volume"))
-                                .map(mount -> mount.text("Source")))
+                        service.spec().container().mounts().stream()
+                                .filter(mount -> mount.type().equals("volume"))
+                                .map(Mount::source))
                 .map(name -> ClaimLabel.filled(name, service.name(), slot))
                 .toList();
     }

@@ -2,8 +2,6 @@ package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.client.TaskSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
@@ -78,16 +76,14 @@ public record LegacyRestore(
         String id =
                 manager.services()
                         .create(
-                                new ServiceDocument(job.service().spec())
-                                        .with(ServiceField.NAME, name)
-                                        .with(ServiceField.LABELS, job.stackLabels())
-                                        .with(
-                                                ServiceField.CONSTRAINTS,
-                                                List.of("node.id==" + target.id()))
+                                job.service()
+                                        .spec()
+                                        .withName(name)
+                                        .withLabels(job.stackLabels())
+                                        .withConstraints(List.of("node.id==" + target.id()))
                                         .withCommand(
                                                 job.restoreCommandForOlderNodes(
-                                                        snapshot, directory))
-                                        .json());
+                                                        snapshot, directory)));
         try {
             convergence.awaitRun(name);
             for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(id)))) {

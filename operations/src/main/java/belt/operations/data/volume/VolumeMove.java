@@ -3,11 +3,11 @@ package belt.operations.data.volume;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
+import belt.model.RestartCondition;
 import belt.operations.applications.relocation.LocalMount;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
@@ -111,7 +111,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
     public static void requireRestarts(ClaimedVolume volume) {
         for (ServiceSummary service : volume.services()) {
             if (!service.isJob()
-                    && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
+                    && service.spec().task().restart().condition() == RestartCondition.NONE) {
                 throw new BeltException.Refused(
                                 VolumeProblem.CANNOT_MOVE,
                                 "service "

@@ -3,7 +3,6 @@ package belt.operations.data.volume;
 import belt.client.ClusterClient;
 import belt.client.ContainerSummary;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the tasks and containers that use volumes.
 public record VolumeUsers(Apis apis, Polling polling) {
@@ -26,15 +26,12 @@ public record VolumeUsers(Apis apis, Polling polling) {
     void awaitStopped(ClaimedVolume volume) throws InterruptedException {
         Deadline grace =
                 Deadline.in(
-                        Duration.ofNanos(
-                                volume.services().stream()
-                                        .mapToLong(each ->
-                                                each.spec()
-                                                        .number(
-                                                                ServiceField.container(
-                                                                        "StopGracePeriod")))
-                                        .max()
-                                        .orElse(0)));
+                        volume.services().stream()
+                                .flatMap(each ->
+                                        Stream.ofNullable(
+                                                each.spec().container().stopGracePeriod()))
+                                .max(Duration::compareTo)
+                                .orElse(Duration.ZERO));
         while (true) {
             boolean lastRound = grace.passed();
             try {

@@ -2,13 +2,13 @@ package belt.operations.diagnosis.bench;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.core.shell.ShellScript;
+import belt.model.ServiceSpec;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -137,10 +137,10 @@ public record ClusterBench(
         long count = Math.min(MAX_TASKS, (long) TASKS_A_NODE * nodes.size());
         progress.state("start", count + " idle processes");
         String name = "belt-bench-" + RandomId.next().substring(0, 6);
-        var draft = ServiceDocument.ofProcess(name, List.of("sleep", "3600")).withReplicas(count);
+        var draft = ServiceSpec.ofProcess(name, List.of("sleep", "3600")).withReplicas(count);
         ClusterClient client = apis.manager().client();
         long begun = System.nanoTime();
-        client.services().create(draft.json());
+        client.services().create(draft);
         try {
             boolean started =
                     Deadline.in(limits.timeout())

@@ -1,9 +1,7 @@
 package belt.operations.diagnosis.history;
 
-import belt.client.JsonObject;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /// The labels that belt's commands put on a node or the cluster while they work. The history leaves them out, and
 /// undoing a change leaves them alone.
@@ -12,25 +10,14 @@ final class SpecMarks {
 
     private SpecMarks() {}
 
-    /// A spec without them.
-    static JsonObject without(JsonObject spec) {
-        Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
-        labels.keySet().removeIf(each -> each.startsWith(PREFIX));
-        return JsonObject.of(spec.members()).put(labels, "Labels");
-    }
-
-    /// A change that neither sees nor loses them.
-    static UnaryOperator<JsonObject> around(UnaryOperator<JsonObject> change) {
-        return spec -> {
-            JsonObject changed = change.apply(without(spec));
-            Map<String, String> labels = new LinkedHashMap<>(changed.textMap("Labels"));
-            spec.textMap("Labels")
-                    .forEach((name, value) -> {
-                        if (name.startsWith(PREFIX)) {
-                            labels.put(name, value);
-                        }
-                    });
-            return JsonObject.of(changed.members()).put(labels, "Labels");
-        };
+    /// The recorded labels, plus the marks among the current ones.
+    static Map<String, String> addTo(Map<String, String> recorded, Map<String, String> current) {
+        var labels = new HashMap<>(recorded);
+        current.forEach((name, value) -> {
+            if (name.startsWith(PREFIX)) {
+                labels.put(name, value);
+            }
+        });
+        return labels;
     }
 }

@@ -2,19 +2,17 @@ package belt.operations.diagnosis.history;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
-import belt.client.JsonObject;
-import belt.client.NetworkSummary;
-import belt.client.ServiceDocument;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.model.ClusterSpec;
+import belt.model.Edit;
+import belt.model.NetworkSpec;
+import belt.model.NodeSpec;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.json.SpecCodec;
+import belt.spec.SpecChanges;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// What takes a change back. Refused if the object was changed since, or if the cluster does not keep what is needed.
 ///
@@ -27,7 +25,7 @@ public record Undo(HistoryEntry entry) {
     public static Undo of(List<HistoryEntry> history, long number) {
         return new Undo(
                 history.reversed().stream()
-                        .filter(each -> number == 0 ? changes(each) : each.number() == number)
+                        .filter(each -> number == 0 ? !each.isUnchanged() : each.number() == number)
                         .findFirst()
                         .orElseThrow(() ->
                                 new BeltException.NotFound(
@@ -40,11 +38,6 @@ public record Undo(HistoryEntry entry) {
                                         .withRemedy("belt history")));
     }
 
-    /// Older managers also recorded requests that left their object as it was.
-    private static boolean changes(HistoryEntry entry) {
-        return entry.before() == null || !Objects.equals(entry.before(), entry.after());
-    }
-
     private String what() {
         return entry.kind() + " " + entry.name();
     }
@@ -55,39 +48,31 @@ public record Undo(HistoryEntry entry) {
     /// @throws BeltException.Refused if it cannot be undone
     public PlannedChange plan(ClusterClient client) {
         requireKept();
-        Optional<JsonObject> now = present(client).map(this::unscaled);
-        if (!now.equals(Optional.ofNullable(entry.after()))) {
+        if (!isCurrent(client)) {
             throw new BeltException.Conflict(
                             HistoryProblem.CHANGED_SINCE,
                             what() + " was changed since change " + entry.number())
                     .withDetail("undo the later change first")
                     .withRemedy("belt history");
         }
-        JsonObject before = entry.before();
-        String kind = what().replaceFirst(" .*", "");
-        String name = what().substring(kind.length()).strip();
-        if (before == null) {
-            return PlannedChange.remove(kind, name, "");
+        if (entry.isCreation()) {
+            return PlannedChange.remove(entry.kind(), entry.name(), "");
         }
-        return now.map(after ->
-                        PlannedChange.update(kind, name, "").with(SpecDiff.lines(after, before)))
-                .orElse(PlannedChange.create(kind, name, ""));
+        return entry.isRemoval()
+                ? PlannedChange.create(entry.kind(), entry.name(), "")
+                : PlannedChange.update(entry.kind(), entry.name(), "")
+                        .with(SpecDiff.lines(SpecChanges.of(entry.edit()).reversed()));
     }
 
     private void requireKept() {
         String why =
-                entry.before() == null && entry.after() == null
-                        ? "its specs were too large to be kept"
-                        : entry.after() != null
-                                ? ""
-                                : switch (entry.kind()) {
-                                    case "node" -> "a removed node has to join again";
-                                    case "secret", "config" ->
-                                            "the content of a removed "
-                                                    + entry.kind()
-                                                    + " is not kept";
-                                    default -> "";
-                                };
+                switch (entry.edit()) {
+                    case Edit.OfLarge _ -> "its specs were too large to be kept";
+                    case Edit.OfNode _ when entry.isRemoval() -> "a removed node has to join again";
+                    case Edit.OfFile _ when entry.isRemoval() ->
+                            "the content of a removed " + entry.kind() + " is not kept";
+                    default -> "";
+                };
         if (!why.isEmpty()) {
             throw new BeltException.Refused(
                             HistoryProblem.IRREVERSIBLE,
@@ -101,111 +86,92 @@ public record Undo(HistoryEntry entry) {
         }
     }
 
-    /// The object's spec as it is now; empty if there is none.
-    private Optional<JsonObject> present(ClusterClient client) {
-        return switch (entry.kind()) {
-            case "service" -> client.services().find(entry.name()).map(each -> each.spec());
-            case "node" ->
-                    Optional.of(
-                            SpecMarks.without(client.documents().node(entry.id()).object("Spec")));
-            case "cluster" ->
-                    Optional.of(SpecMarks.without(client.documents().cluster().object("Spec")));
-            case "network" ->
-                    network(client).isPresent()
-                            ? Optional.ofNullable(entry.after())
-                            : Optional.empty();
-            default ->
-                    file(client)
-                            .map(each ->
-                                    JsonObject.empty()
-                                            .put(each.name(), "Name")
-                                            .put(JsonObject.of(each.labels()), "Labels"));
+    /// Whether the object is still as the change left it.
+    private boolean isCurrent(ClusterClient client) {
+        return switch (entry.edit()) {
+            case Edit.OfService _ ->
+                    client.services()
+                            .find(entry.name())
+                            .map(entry::isCurrent)
+                            .orElse(entry.isRemoval());
+            case Edit.OfNode node -> isCurrent(node, client.nodes().require(entry.id()).spec());
+            case Edit.OfCluster cluster -> isCurrent(cluster, client.cluster().inspect().spec());
+            case Edit.OfNetwork _ ->
+                    entry.isRemoval()
+                            || client.networks().list().stream()
+                                    .anyMatch(each -> each.id().equals(entry.id()));
+            case Edit.OfFile file -> findUnchanged(client, file).isPresent();
+            case Edit.OfLarge _ -> false;
         };
     }
 
-    private Optional<NetworkSummary> network(ClusterClient client) {
-        return client.networks().list().stream()
-                .filter(each -> each.id().equals(entry.id()))
-                .findFirst();
+    private static boolean isCurrent(Edit.OfNode edit, NodeSpec now) {
+        NodeSpec after = edit.after();
+        return after != null
+                && now.equals(after.withLabels(SpecMarks.addTo(after.labels(), now.labels())));
     }
 
-    private Optional<SharedFile> file(ClusterClient client) {
-        return client.files().list(kind()).stream()
-                .filter(each -> each.id().equals(entry.id()))
-                .findFirst();
+    private static boolean isCurrent(Edit.OfCluster edit, ClusterSpec now) {
+        ClusterSpec after = edit.after();
+        return now.equals(after.withLabels(SpecMarks.addTo(after.labels(), now.labels())));
     }
 
-    private SharedFile.Kind kind() {
-        return entry.kind().equals("secret") ? SharedFile.Kind.SECRET : SharedFile.Kind.CONFIG;
+    private static Optional<SharedFile> findUnchanged(ClusterClient client, Edit.OfFile edit) {
+        return client.files().list(SharedFile.Kind.of(edit.kind())).stream()
+                .filter(each ->
+                        each.id().equals(edit.id())
+                                && new Edit.Labels(each.labels()).equals(edit.after()))
+                .findFirst();
     }
 
     /// Takes the change back.
-    public void run(ClusterClient changes) {
-        JsonObject before = entry.before();
-        switch (entry.kind()) {
-            case "service" -> service(changes, before);
-            case "node" -> changes.nodes().change(entry.id(), restoring(SpecCodec.NODE));
-            case "cluster" -> changes.cluster().change(restoring(SpecCodec.CLUSTER));
-            case "network" -> {
-                if (before == null) {
-                    changes.networks().remove(entry.id());
-                } else {
-                    changes.networks().create(before);
+    public void run(ClusterClient client) {
+        switch (entry.edit()) {
+            case Edit.OfService _ -> {
+                if (!client.services().revert(entry)) {
+                    throw changedConcurrently();
                 }
             }
-            default -> {
+            case Edit.OfNode node -> client.nodes().change(entry.id(), now -> restored(node, now));
+            case Edit.OfCluster cluster -> client.cluster().change(now -> restored(cluster, now));
+            case Edit.OfNetwork network -> {
+                NetworkSpec before = network.before();
                 if (before == null) {
-                    changes.files().remove(kind(), entry.id());
+                    client.networks().remove(entry.id());
                 } else {
-                    changes.files().update(file(changes).orElseThrow(), before);
+                    client.networks().create(before);
                 }
             }
+            case Edit.OfFile file -> {
+                SharedFile now = findUnchanged(client, file).orElseThrow(this::changedConcurrently);
+                Edit.Labels before = file.before();
+                if (before == null) {
+                    client.files().remove(now.kind(), now.id());
+                } else {
+                    client.files().change(now, spec -> spec.withLabels(before.values()));
+                }
+            }
+            case Edit.OfLarge _ -> requireKept();
         }
     }
 
-    private void service(ClusterClient changes, @Nullable JsonObject before) {
-        if (before == null) {
-            changes.services().remove(entry.name());
-        } else if (entry.after() == null) {
-            changes.services().create(before);
-        } else {
-            changes.services().change(entry.name(), unchanged(before));
+    private NodeSpec restored(Edit.OfNode edit, NodeSpec now) {
+        NodeSpec before = edit.before();
+        if (before == null || !isCurrent(edit, now)) {
+            throw changedConcurrently();
         }
+        return before.withLabels(SpecMarks.addTo(before.labels(), now.labels()));
     }
 
-    /// Puts the former spec in the place of the one that the change left, and of no other.
-    private UnaryOperator<JsonObject> unchanged(@Nullable JsonObject before) {
-        return now -> {
-            if (before == null || !unscaled(now).equals(entry.after())) {
-                throw new BeltException.Conflict(
-                        HistoryProblem.CHANGED_SINCE,
-                        what() + " is being changed by somebody else");
-            }
-            return now.equals(entry.after())
-                    ? before
-                    : new ServiceDocument(before)
-                            .keepingScaled(new ServiceDocument(now).replicas())
-                            .json();
-        };
+    private ClusterSpec restored(Edit.OfCluster edit, ClusterSpec now) {
+        if (!isCurrent(edit, now)) {
+            throw changedConcurrently();
+        }
+        return edit.before().withLabels(SpecMarks.addTo(edit.before().labels(), now.labels()));
     }
 
-    /// A spec with the replicas that the change left, if they follow the load: that is nobody's change.
-    private JsonObject unscaled(JsonObject now) {
-        JsonObject after = entry.after();
-        var service = new ServiceDocument(now);
-        return after == null
-                        || !entry.kind().equals("service")
-                        || service.replicas() == 0
-                        || service.autoscale().isEmpty()
-                ? now
-                : service.withReplicas(new ServiceDocument(after).replicas()).json();
-    }
-
-    private <T> UnaryOperator<T> restoring(SpecCodec<T> codec) {
-        return spec ->
-                codec.decode(
-                        SpecMarks.around(unchanged(entry.before()))
-                                .apply(JsonObject.of(codec.encode(spec)))
-                                .members());
+    private BeltException changedConcurrently() {
+        return new BeltException.Conflict(
+                HistoryProblem.CHANGED_SINCE, what() + " is being changed by somebody else");
     }
 }

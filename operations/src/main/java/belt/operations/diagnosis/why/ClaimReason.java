@@ -22,7 +22,7 @@ record ClaimReason(String reason, String next) {
             ServiceSummary service,
             List<TaskSummary> tasks,
             NodeIndex nodes) {
-        var volumes = new ServiceVolumes(service.typedSpec());
+        var volumes = new ServiceVolumes(service.spec());
         List<List<String>> waiting =
                 tasks.stream()
                         .filter(Reasons::isUnplaced)

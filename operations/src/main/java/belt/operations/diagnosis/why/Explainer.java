@@ -4,7 +4,6 @@ import belt.client.ClusterClient;
 import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.NodeVerdict;
-import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.client.TrialRestore;
@@ -17,6 +16,7 @@ import belt.model.Availability;
 import belt.model.Reachability;
 import belt.model.Role;
 import belt.model.TaskState;
+import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
@@ -255,7 +255,7 @@ public final class Explainer {
     }
 
     private Explanation withScaling(Explanation why, ServiceSummary service) {
-        Autoscale scale = new ServiceDocument(service.spec()).autoscale().orElse(null);
+        Autoscale scale = service.spec().autoscale().orElse(null);
         if (scale == null) {
             return why;
         }
@@ -320,7 +320,7 @@ public final class Explainer {
             TaskSummary.Sample sample) {
         List<TaskSummary> tasks = sample.tasks();
         boolean nowhere =
-                service.mode().startsWith("global")
+                service.spec().mode().isPerNode()
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
                         && tasks.stream().noneMatch(task -> task.desired() == TaskState.COMPLETE);
@@ -346,9 +346,9 @@ public final class Explainer {
                     Words.count(ended.size(), "task")
                             + " ended with exit code 0: a service's program must stay in the foreground, or else be a job");
         }
-        if (service.document().text("UpdateStatus", "State").endsWith("paused")) {
-            reasons.add(service.document().text("UpdateStatus", "Message"));
-        }
+        service.updateStatus()
+                .filter(UpdateStatus::isPaused)
+                .ifPresent(status -> reasons.add(status.message()));
         if (tasks.stream().anyMatch(Reasons::hasFailed)
                 && tasks.stream().allMatch(task -> task.desired() == TaskState.SHUTDOWN)) {
             reasons.add("its restart policy allows no further attempt");
@@ -356,7 +356,7 @@ public final class Explainer {
         reasons.addAll(Reasons.ofPlacement(verdicts));
         Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, nodes);
         claim.map(ClaimReason::reason).ifPresent(reasons::add);
-        if (claim.isEmpty() && !verdicts.isEmpty() && !service.mode().startsWith("global")) {
+        if (claim.isEmpty() && !verdicts.isEmpty() && !service.spec().mode().isPerNode()) {
             reasons.addAll(groups().ofAll());
         }
         Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())

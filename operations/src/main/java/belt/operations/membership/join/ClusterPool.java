@@ -227,9 +227,9 @@ public final class ClusterPool {
         var subnets = new ArrayList<Subnet>();
         for (NetworkSummary network : manager.networks().list()) {
             if (network.swarm()) {
-                boolean ingress = network.document().flag("Ingress");
-                network.document().objects("IPAM", "Config").stream()
-                        .flatMap(config -> Cidr.find(config.text("Subnet")).stream())
+                boolean ingress = network.spec().ingress();
+                network.spec().ranges().stream()
+                        .flatMap(config -> Cidr.find(config.subnet()).stream())
                         .forEach(range -> subnets.add(new Subnet(network.name(), range, ingress)));
             }
         }

@@ -200,7 +200,7 @@ public final class Evacuation {
         Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
         return client.services().list().stream()
                 .filter(service -> here.contains(service.id()))
-                .filter(service -> service.mode().equals("replicated"))
+                .filter(service -> service.spec().replicated())
                 .collect(
                         Collectors.toMap(
                                 ServiceSummary::id,
@@ -217,7 +217,7 @@ public final class Evacuation {
 
     private static long countUsers(
             ServiceSummary service, List<TaskSummary> tasks, Set<String> volumes) {
-        var used = new ServiceVolumes(service.typedSpec());
+        var used = new ServiceVolumes(service.spec());
         return tasks.stream()
                 .filter(task -> task.serviceId().equals(service.id()))
                 .filter(task -> !Collections.disjoint(volumes, used.usedIn(task.slot())))
@@ -241,9 +241,9 @@ public final class Evacuation {
         // an interrupted run has stopped the tasks already
         boolean resumed = nodes.stream().anyMatch(Evacuation::isMarked);
         return client.services().list().stream()
-                .filter(service -> service.mode().equals("replicated"))
+                .filter(service -> service.spec().replicated())
                 .filter(service ->
-                        claimed.stream().anyMatch(new ServiceVolumes(service.typedSpec())::uses))
+                        claimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses))
                 .collect(
                         Collectors.toMap(
                                 ServiceSummary::id,

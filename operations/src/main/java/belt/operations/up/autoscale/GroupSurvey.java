@@ -325,7 +325,7 @@ public final class GroupSurvey {
     }
 
     private static GroupStatus.Unplaceable key(Group group, ServiceSummary service) {
-        byte[] task = RecordCodec.of(TaskSpec.class).encode(service.typedSpec().task());
+        byte[] task = RecordCodec.of(TaskSpec.class).encode(service.spec().task());
         return new GroupStatus.Unplaceable(
                 group.pattern(), service.name(), Sha256.ofBytes(task).substring(0, 8));
     }

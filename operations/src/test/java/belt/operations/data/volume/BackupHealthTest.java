@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.client.BackupSummary;
 import belt.client.JsonObject;
 import belt.client.ServiceSummary;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
 import belt.model.backup.BackupSettings;
 import belt.model.schedule.Schedule;
@@ -31,7 +33,10 @@ class BackupHealthTest {
                         0,
                         0,
                         List.of(),
-                        JsonObject.empty().put("0 3 * * *", "Spec", "Labels", Schedule.CRON));
+                        ServiceSpec.ofImage("data-backup", "")
+                                .withMode(new ServiceMode.ReplicatedJob(1, 1))
+                                .withLabel(Schedule.CRON, "0 3 * * *"),
+                        JsonObject.empty());
         var job =
                 new BackupJob(
                         service,

@@ -156,7 +156,7 @@ public final class OverviewApi {
         Service service = row.service();
         o.text("ID", service.id().value());
         o.text("Name", service.spec().name());
-        o.text("Mode", Words.of(service.spec().mode()));
+        o.text("Mode", service.spec().mode().word());
         o.textIfAny("Image", service.spec().task().container().image());
         o.number("Running", row.counts().running());
         o.number("Desired", row.counts().desired());

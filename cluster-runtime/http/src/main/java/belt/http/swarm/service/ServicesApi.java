@@ -24,7 +24,6 @@ import belt.spec.check.ServiceCheck;
 import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.ServiceSpecJson;
-import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -110,7 +109,7 @@ public final class ServicesApi {
         return filters.prefix("id", service.id().value())
                 && filters.prefix("name", spec.name())
                 && filters.labels("label", spec.labels())
-                && filters.any("mode", mode -> mode.equals(Words.of(spec.mode())))
+                && filters.any("mode", mode -> mode.equals(spec.mode().word()))
                 && filters.any("runtime", word -> TasksApi.isRuntime(word, spec.task()));
     }
 
