@@ -74,10 +74,6 @@ class OperationsArchitectureTest {
     private static final int MAX_HELD = 4;
     private static final int MAX_HANDED_OUT = 2;
 
-    /// Packages whose classes still take the context.
-    private static final List<String> UNCONVERTED =
-            List.of("applications", "data", "diagnosis", "up", "membership.upgrade");
-
     private static final JavaClasses OPERATIONS =
             BeltClasses.MAIN.that(JavaClass.Predicates.resideInAPackage(ROOT + ".."));
 
@@ -90,7 +86,7 @@ class OperationsArchitectureTest {
                                 .distinct())
                 .containsExactlyInAnyOrderElementsOf(SUBJECTS);
         assertThat(
-                        checked()
+                        OPERATIONS.stream()
                                 .flatMap(type ->
                                         dependencies(type)
                                                 .filter(other -> rank(other) > rank(type))
@@ -147,16 +143,8 @@ class OperationsArchitectureTest {
         }
     }
 
-    private static Stream<JavaClass> checked() {
-        return OPERATIONS.stream()
-                .filter(type ->
-                        UNCONVERTED.stream()
-                                .noneMatch(name ->
-                                        type.getName().startsWith(ROOT + "." + name + ".")));
-    }
-
     private static Stream<JavaClass> ordinary() {
-        return checked().filter(type -> !isContextOrWiring(outermost(type)));
+        return OPERATIONS.stream().filter(type -> !isContextOrWiring(outermost(type)));
     }
 
     private static boolean knowsContext(JavaClass type) {

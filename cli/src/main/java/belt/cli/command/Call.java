@@ -12,11 +12,14 @@ import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
@@ -187,6 +190,16 @@ public record Call(
                 has(Globals.STRICT_HOST_KEYS),
                 command,
                 connections);
+    }
+
+    /// Asks about risks; a plan only names them.
+    public Risks risks() {
+        return new WorkspaceWiring(invocation()).risks();
+    }
+
+    /// Resolves selectors among the machines of the cluster to work on.
+    public NodeSelection selection() {
+        return new AccessWiring(invocation()).selection();
     }
 
     /// The APIs of the cluster to work on.

@@ -2,7 +2,6 @@ package belt.cli.command;
 
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.function.Predicate;
@@ -48,8 +47,7 @@ public record RelocationGuard(Call call, Relocation relocation) {
                     if (!call.planning()) {
                         throw refusal;
                     }
-                    new WorkspaceWiring(call.invocation())
-                            .risks()
+                    call.risks()
                             .refused(
                                     refusal.getMessage()
                                             + "; "
@@ -63,12 +61,7 @@ public record RelocationGuard(Call call, Relocation relocation) {
     /// Only asks. The risk's name is enough without `-y`: some of these commands have no other question.
     public void ask() {
         if (call.planning() || !call.prompt().accepts(Risk.DATA_LOSS)) {
-            relocation
-                    .findLoss()
-                    .ifPresent(loss ->
-                            new WorkspaceWiring(call.invocation())
-                                    .risks()
-                                    .accept(loss, Risk.DATA_LOSS));
+            relocation.findLoss().ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS));
         }
     }
 

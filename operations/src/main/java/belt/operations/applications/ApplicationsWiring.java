@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
@@ -11,6 +12,7 @@ import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.StackBuilds;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackRun;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Invocation;
 import java.util.Map;
@@ -65,5 +67,9 @@ public final class ApplicationsWiring {
                 context.environment(),
                 new WorkspaceWiring(context)::keys,
                 manager);
+    }
+
+    public MonitorRules monitorRules() {
+        return new MonitorRules(new MachinesWiring(context).keptRules());
     }
 }

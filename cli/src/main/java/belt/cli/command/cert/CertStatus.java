@@ -87,7 +87,7 @@ final class CertStatus implements Command {
     static List<Machine> nodes(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         if (!call.arguments().isEmpty()) {
-            return new AccessWiring(call.invocation()).selection().of(call.arguments());
+            return call.selection().of(call.arguments());
         }
         return Nodes.all(clusterContext.cluster());
     }

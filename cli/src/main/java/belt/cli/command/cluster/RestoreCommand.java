@@ -8,7 +8,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
-import belt.operations.access.AccessWiring;
 import belt.operations.data.DataWiring;
 import belt.operations.data.backup.BackupFile;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -44,8 +43,7 @@ final class RestoreCommand implements Command {
         // NODE FILE is as clear
         int fileAt = !isFile(call, 0) && isFile(call, 1) ? 1 : 0;
         BackupFile backup = BackupFile.read(call.io().environment().path(call.argument(fileAt)));
-        Machine machine =
-                new AccessWiring(call.invocation()).selection().one(call.argument(1 - fileAt));
+        Machine machine = call.selection().one(call.argument(1 - fileAt));
         BackupFile.Summary saved = backup.summary();
         String what =
                 "cluster "

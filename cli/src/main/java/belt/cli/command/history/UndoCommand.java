@@ -44,7 +44,7 @@ final class UndoCommand implements Command {
         ClusterClient client = apis.manager().client();
         Undo undo = Undo.of(client.system().history(), number);
         PlannedChange plan = undo.plan(client);
-        new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
+        new UndoGuard(apis, call.prompt(), call.io().clock(), undo.entry()).check(number != 0);
         HistoryEntry entry = undo.entry();
         ServiceSpec before = entry.edit() instanceof Edit.OfService edit ? edit.before() : null;
         var guard =

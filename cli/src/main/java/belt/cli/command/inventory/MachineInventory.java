@@ -2,7 +2,6 @@ package belt.cli.command.inventory;
 
 import belt.cli.command.Call;
 import belt.core.ShellWords;
-import belt.operations.access.AccessWiring;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.NodeFacts;
@@ -44,7 +43,7 @@ public final class MachineInventory {
     private static void addNodes(
             Call call, Collection<Machine> machines, Map<String, Inventory.Group> groups)
             throws InterruptedException {
-        Optional<NodeFacts> known = new AccessWiring(call.invocation()).selection().known();
+        Optional<NodeFacts> known = call.selection().known();
         if (known.isEmpty()) {
             call.out()
                     .warnOnce(

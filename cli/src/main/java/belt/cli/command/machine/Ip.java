@@ -5,7 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 
@@ -22,8 +21,7 @@ final class Ip implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        for (Machine machine :
-                new AccessWiring(call.invocation()).selection().of(call.arguments())) {
+        for (Machine machine : call.selection().of(call.arguments())) {
             String address = ClusterSsh.target(machine).host();
             call.out()
                     .result(Result.of("machine", machine.name()).with("address", address), address);

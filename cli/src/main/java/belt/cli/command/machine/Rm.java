@@ -152,8 +152,7 @@ final class Rm implements Command {
                 managers.nodes().isPresent()
                         ? managers.lossAfter(names)
                         : managers.doubtAbout(existing);
-        loss.ifPresent(what ->
-                new WorkspaceWiring(call.invocation()).risks().accept(what, Risk.LOSE_QUORUM));
+        loss.ifPresent(what -> call.risks().accept(what, Risk.LOSE_QUORUM));
         return new Removal(loss.isPresent() ? List.of() : managers.nodesOf(names), guard);
     }
 
@@ -177,11 +176,9 @@ final class Rm implements Command {
                                 + names
                                 + ") with everything on them?";
         if (chosen.size() > MANY) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .confirmTyped(question, Risk.DATA_LOSS, cluster);
+            call.risks().confirmTyped(question, Risk.DATA_LOSS, cluster);
         } else {
-            new WorkspaceWiring(call.invocation()).risks().confirm(question, Risk.DATA_LOSS);
+            call.risks().confirm(question, Risk.DATA_LOSS);
         }
     }
 

@@ -59,8 +59,7 @@ final class Ssh implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Login login = Login.parse(call.argument(0));
-        List<Machine> machines =
-                new AccessWiring(call.invocation()).selection().of(List.of(login.machines()));
+        List<Machine> machines = call.selection().of(List.of(login.machines()));
         List<String> command = MachineExec.command(call.arguments());
         SshClient client = new AccessWiring(call.invocation()).ssh().client(machines);
         if (command.isEmpty()) {

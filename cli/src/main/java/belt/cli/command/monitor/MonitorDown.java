@@ -8,7 +8,6 @@ import belt.cli.output.Result;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.workspace.cluster.ClusterContext;
 
 /// `belt monitor down`.
@@ -27,7 +26,7 @@ final class MonitorDown implements Command {
         new MonitorChange(
                         monitor.removal(),
                         monitor.pushWithout(),
-                        new MonitorRules(clusterContext).removal())
+                        new ApplicationsWiring(clusterContext).monitorRules().removal())
                 .run(call, apis, () -> {});
         call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
         return Exit.DONE;

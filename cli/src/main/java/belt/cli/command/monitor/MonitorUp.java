@@ -10,7 +10,6 @@ import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
@@ -50,7 +49,7 @@ final class MonitorUp implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Machine node = new AccessWiring(call.invocation()).selection().one(call.argument(0));
+        Machine node = call.selection().one(call.argument(0));
         Apis apis = new AccessWiring(clusterContext).apis();
         var monitor = new ApplicationsWiring(clusterContext).monitor(apis.manager().client());
         var database =
@@ -65,7 +64,9 @@ final class MonitorUp implements Command {
         return new MonitorChange(
                         plan,
                         monitor.pushWith(database),
-                        new MonitorRules(clusterContext).plan(database, node, call.get(port)))
+                        new ApplicationsWiring(clusterContext)
+                                .monitorRules()
+                                .plan(database, node, call.get(port)))
                 .run(
                         call,
                         apis,

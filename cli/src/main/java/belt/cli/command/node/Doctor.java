@@ -47,8 +47,7 @@ final class Doctor implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> machines =
-                new AccessWiring(call.invocation()).selection().orAllNodes(call.arguments());
+        List<Machine> machines = call.selection().orAllNodes(call.arguments());
         new AccessWiring(clusterContext)
                 .certificates()
                 .warnings(machines)

@@ -6,7 +6,6 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.workspace.state.Selector;
@@ -35,9 +34,7 @@ public final class NodeNames {
             Call call, Apis.Reached manager, List<String> words, boolean byMachine) {
         ClusterClient client = manager.client();
         if (!Selector.of(words, call.get(Globals.MAX_NAMES)).namesOnly()) {
-            return new AccessWiring(call.invocation())
-                    .selection()
-                    .nodes(words, client.nodes().list());
+            return call.selection().nodes(words, client.nodes().list());
         }
         var nodes = new ArrayList<NodeSummary>();
         List<String> names = call.names(words.isEmpty() ? List.of("self") : words);

@@ -45,7 +45,7 @@ final class NodeReplace implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        Machine next = new AccessWiring(call.invocation()).selection().one(call.argument(1));
+        Machine next = call.selection().one(call.argument(1));
         String name = call.argument(0);
         NodeSummary old;
         ClusterClient manager = new AccessWiring(clusterContext).apis().manager().client();

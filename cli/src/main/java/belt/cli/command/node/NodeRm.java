@@ -12,7 +12,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -73,13 +72,9 @@ final class NodeRm implements Command {
     private void refusal(Call call, NodeSummary node) {
         String name = node.hostname();
         if (node.manager()) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .refused(name + " is a manager: " + wayOut(node));
+            call.risks().refused(name + " is a manager: " + wayOut(node));
         } else if (node.ready() && !call.has(force)) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .refused(name + " is not down: " + wayOut(node) + ", or -f to remove it");
+            call.risks().refused(name + " is not down: " + wayOut(node) + ", or -f to remove it");
         }
     }
 }

@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +39,9 @@ public final class Quorum {
             Optional<String> loss =
                     managers.lossAfter(Set.copyOf(leaving))
                             .map(what -> "without " + names + " " + what);
-            loss.ifPresent(what ->
-                    new WorkspaceWiring(call.invocation()).risks().accept(what, Risk.LOSE_QUORUM));
+            loss.ifPresent(what -> call.risks().accept(what, Risk.LOSE_QUORUM));
         } else {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
+            call.risks()
                     .refused(
                             leaving.getLast()
                                     + " is the last manager: belt node promote NODE makes another one first");

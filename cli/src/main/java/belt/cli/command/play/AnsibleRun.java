@@ -116,7 +116,7 @@ record AnsibleRun(
     private List<Machine> chosen(List<Machine> all) throws InterruptedException {
         List<String> selectors = call.arguments().subList(1, call.arguments().size());
         if (!selectors.isEmpty()) {
-            return new AccessWiring(call.invocation()).selection().of(selectors);
+            return call.selection().of(selectors);
         }
         if (!runs || limit.isPresent() || !inventories.isEmpty()) {
             return all;

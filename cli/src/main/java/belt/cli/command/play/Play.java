@@ -14,7 +14,6 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Outcome;
-import belt.operations.access.AccessWiring;
 import belt.operations.machines.machine.Rollout;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
@@ -392,9 +391,7 @@ final class Play implements Command {
                             CliProblem.BAD_ARGUMENTS, "belt play needs a SELECTOR or --limit")
                     .withRemedy("belt play " + call.argument(0) + " @all");
         }
-        return new AccessWiring(call.invocation())
-                .selection()
-                .of(words.isEmpty() ? List.of("@all") : words);
+        return call.selection().of(words.isEmpty() ? List.of("@all") : words);
     }
 
     /// The machines that an inventory names, in its order. Says which of its hosts are none.

@@ -165,18 +165,13 @@ final class Power implements Command {
         if (change == PowerChange.STOP && !whole) {
             managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
-                    .ifPresent(loss ->
-                            new WorkspaceWiring(call.invocation())
-                                    .risks()
-                                    .accept(loss, Risk.LOSE_QUORUM));
+                    .ifPresent(loss -> call.risks().accept(loss, Risk.LOSE_QUORUM));
             confirmData(call, outage, outage.ofStop());
         }
         if (change == PowerChange.RESTART) {
             List<String> vital = managers.vital(names);
             if (!vital.isEmpty() && managers.count() > 1) {
-                new WorkspaceWiring(call.invocation())
-                        .risks()
-                        .confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
+                call.risks().confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
             }
             confirmRestart(call, outage);
             if (managers.nodes().isEmpty() && machines.size() > 1) {
@@ -188,11 +183,7 @@ final class Power implements Command {
     /// Asks about machines that are down for a while. A cluster's only node has no other way, and nobody to lose its tasks to.
     static void confirmRestart(Call call, Outage outage) throws InterruptedException {
         if (Nodes.all(call.cluster()).size() > 1) {
-            outage.quorumDoubt()
-                    .ifPresent(doubt ->
-                            new WorkspaceWiring(call.invocation())
-                                    .risks()
-                                    .accept(doubt, Risk.LOSE_QUORUM));
+            outage.quorumDoubt().ifPresent(doubt -> call.risks().accept(doubt, Risk.LOSE_QUORUM));
             confirmData(call, outage, outage.ofRestart());
         }
     }

@@ -95,9 +95,7 @@ final class Resize implements Command {
         Managers managers = managers(call, clusterContext, plan);
         ResizeOrder order = ResizeOrder.of(plan.changes(), managers);
         if (!order.endangered().isEmpty()) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
+            call.risks().confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
         }
         Power.confirmRestart(
                 call, new MembershipWiring(clusterContext).outage(managers, plan.stopped()));

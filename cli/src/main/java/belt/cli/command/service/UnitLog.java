@@ -40,8 +40,7 @@ final class UnitLog {
 
     int print(String node) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        Machine machine =
-                new AccessWiring(call.invocation()).selection().of(List.of(node)).getFirst();
+        Machine machine = call.selection().of(List.of(node)).getFirst();
         try {
             Apis apis = new AccessWiring(call.invocation(), cluster).apis();
             try (InputStream log = apis.of(machine).logs().unit(unit, lines, follow)) {

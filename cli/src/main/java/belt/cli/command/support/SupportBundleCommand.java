@@ -62,7 +62,7 @@ final class SupportBundleCommand implements Command {
                                     ? clusterContext.cluster().inventory().machines().stream()
                                             .filter(each -> !each.addresses().isEmpty())
                                             .toList()
-                                    : new AccessWiring(call.invocation()).selection().of(asked);
+                                    : call.selection().of(asked);
                     var bundle =
                             new DiagnosisWiring(clusterContext)
                                     .supportBundle(new AccessWiring(clusterContext).watchingApis());

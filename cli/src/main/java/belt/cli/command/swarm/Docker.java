@@ -51,7 +51,7 @@ final class Docker implements Command {
         Optional<List<String>> asked = call.find(Globals.NODES).filter(each -> !each.isEmpty());
         List<Machine> machines =
                 asked.isPresent()
-                        ? new AccessWiring(call.invocation()).selection().of(asked.get())
+                        ? call.selection().of(asked.get())
                         : List.of(
                                 DockerWords.areForManagers(call.arguments())
                                         ? apis.forCluster()

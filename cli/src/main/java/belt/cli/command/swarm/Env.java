@@ -55,10 +55,7 @@ final class Env implements Command {
         Machine machine =
                 call.arguments().isEmpty()
                         ? apis.forEngine()
-                        : new AccessWiring(call.invocation())
-                                .selection()
-                                .of(List.of(call.argument(0)))
-                                .getFirst();
+                        : call.selection().of(List.of(call.argument(0))).getFirst();
         if (Nodes.lacksCertificate(cluster, machine)) {
             call.out()
                     .warn(

@@ -91,8 +91,7 @@ final class Exec implements Command {
         }
         if (SELECTOR.matcher(where).matches()) {
             Login login = Login.parse(where);
-            List<Machine> machines =
-                    new AccessWiring(call.invocation()).selection().of(List.of(login.machines()));
+            List<Machine> machines = call.selection().of(List.of(login.machines()));
             return new MachineExec(call, cluster, login).many(machines, script(call), asRoot(call));
         }
         Optional<Machine> machine =

@@ -52,11 +52,7 @@ final class Init implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         PoolRequest wanted = wanted(call);
-        Machine machine =
-                new AccessWiring(call.invocation())
-                        .selection()
-                        .of(List.of(node(call, clusterContext)))
-                        .getFirst();
+        Machine machine = call.selection().of(List.of(node(call, clusterContext))).getFirst();
         return Execution.of(
                         call,
                         PlannedChange.update(

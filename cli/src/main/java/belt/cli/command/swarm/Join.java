@@ -59,14 +59,10 @@ final class Join implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<String> words =
                 named ? call.arguments().subList(1, call.arguments().size()) : call.arguments();
-        List<Machine> machines = new AccessWiring(call.invocation()).selection().of(words);
+        List<Machine> machines = call.selection().of(words);
         Optional<Machine> given =
                 named
-                        ? Optional.of(
-                                new AccessWiring(call.invocation())
-                                        .selection()
-                                        .of(List.of(call.argument(0)))
-                                        .getFirst())
+                        ? Optional.of(call.selection().of(List.of(call.argument(0))).getFirst())
                         : Optional.empty();
         return Execution.of(
                         call,

@@ -19,7 +19,6 @@ import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.upgrade.UpgradeProblem;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Risk;
@@ -53,8 +52,7 @@ final class Leave implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        List<Machine> machines =
-                new AccessWiring(call.invocation()).selection().of(call.arguments());
+        List<Machine> machines = call.selection().of(call.arguments());
 
         var guards = new ArrayList<RelocationGuard>();
         return Execution.of(
@@ -65,8 +63,7 @@ final class Leave implements Command {
                                         "machine", machine.name(), "leaves the cluster"))
                 .guarded(() -> {
                     if (call.has(force)) {
-                        new WorkspaceWiring(call.invocation())
-                                .risks()
+                        call.risks()
                                 .confirm(
                                         "Let "
                                                 + Risks.named(
@@ -146,9 +143,7 @@ final class Leave implements Command {
         for (Apis.Reached each : apis.answering(machines)) {
             String name = each.machine().name();
             if (each.manager()) {
-                new WorkspaceWiring(call.invocation())
-                        .risks()
-                        .refused(name + " is a manager: belt node demote " + name);
+                call.risks().refused(name + " is a manager: belt node demote " + name);
             }
         }
     }

@@ -10,7 +10,6 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.TunedNode;
 import belt.operations.machines.node.Tuning;
@@ -53,8 +52,7 @@ final class Tune implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> machines =
-                new AccessWiring(call.invocation()).selection().orAllNodes(call.arguments());
+        List<Machine> machines = call.selection().orAllNodes(call.arguments());
         int size = clusterContext.cluster().inventory().machines().size();
         int planned = call.find(nodes).orElse(Math.max(1, size));
         if (planned < 1) {

@@ -18,7 +18,6 @@ import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpStep;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
@@ -172,10 +171,7 @@ final class UpRounds {
                 .guarded(() ->
                         plan.risks()
                                 .quorumLoss()
-                                .ifPresent(loss ->
-                                        new WorkspaceWiring(call.invocation())
-                                                .risks()
-                                                .accept(loss, Risk.LOSE_QUORUM)))
+                                .ifPresent(loss -> call.risks().accept(loss, Risk.LOSE_QUORUM)))
                 .checking(() ->
                         confirm(
                                 call,

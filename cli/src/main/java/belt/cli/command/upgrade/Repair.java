@@ -8,7 +8,6 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.AccessWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -49,8 +48,7 @@ public final class Repair implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<Machine> machines =
-                new AccessWiring(call.invocation()).selection().of(call.arguments());
+        List<Machine> machines = call.selection().of(call.arguments());
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         return Execution.of(
                         call,

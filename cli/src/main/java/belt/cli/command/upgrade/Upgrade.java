@@ -227,9 +227,7 @@ final class Upgrade implements Command {
     private static void noteRefusal(Call call, UpgradePlan plan) {
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .refused(loss.text() + ": " + loss.remedy());
+            call.risks().refused(loss.text() + ": " + loss.remedy());
         }
     }
 
@@ -237,9 +235,7 @@ final class Upgrade implements Command {
         var managers = Managers.of(MachineNodes.of(call.cluster(), plan.nodes()));
         List<String> vital = managers.vital(plan.inPlace().interrupted());
         if (!vital.isEmpty() && managers.count() > 1) {
-            new WorkspaceWiring(call.invocation())
-                    .risks()
-                    .confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
+            call.risks().confirm(Managers.whileDown(vital), Risk.LOSE_QUORUM);
         }
     }
 

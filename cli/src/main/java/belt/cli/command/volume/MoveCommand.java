@@ -18,7 +18,6 @@ import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeRevert;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
@@ -92,10 +91,7 @@ final class MoveCommand implements Command {
                 .showing(call.out()::announce)
                 .guarded(() ->
                         VolumeMove.findLoss(group)
-                                .ifPresent(loss ->
-                                        new WorkspaceWiring(call.invocation())
-                                                .risks()
-                                                .accept(loss, Risk.DATA_LOSS)))
+                                .ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS)))
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
@@ -176,8 +172,7 @@ final class MoveCommand implements Command {
                                 + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
         return Execution.of(
                         call, volumes, each -> PlannedChange.update("volume", each.name(), change))
-                .guarded(() ->
-                        new WorkspaceWiring(call.invocation()).risks().accept(risk, Risk.DATA_LOSS))
+                .guarded(() -> call.risks().accept(risk, Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         new DataWiring(context(call)).mover().claim(volumes, node);
@@ -211,8 +206,7 @@ final class MoveCommand implements Command {
                                                         .truncatedTo(ChronoUnit.SECONDS)))
                 .showing(call.out()::announce)
                 .guarded(() ->
-                        new WorkspaceWiring(call.invocation())
-                                .risks()
+                        call.risks()
                                 .accept(
                                         "the present data of volume "
                                                 + names(revert.volumes())

@@ -15,7 +15,6 @@ import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
 import belt.operations.data.volume.VolumeProblem;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
@@ -79,10 +78,7 @@ final class RestoreCommand implements Command {
         return Execution.of(call, plan)
                 .guarded(() ->
                         restore.findLoss()
-                                .ifPresent(loss ->
-                                        new WorkspaceWiring(call.invocation())
-                                                .risks()
-                                                .accept(loss, Risk.DATA_LOSS)))
+                                .ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS)))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         restore.run(call.get(snapshot))

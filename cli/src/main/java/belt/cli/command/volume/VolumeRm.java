@@ -8,13 +8,11 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeProblem;
-import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -63,17 +61,13 @@ final class VolumeRm implements Command {
                                         (each.reachable() ? "with its data on " : "its claim on ")
                                                 + each.claim().hostname()))
                 .guarded(() ->
-                        new WorkspaceWiring(call.invocation())
-                                .risks()
+                        call.risks()
                                 .accept("the data of " + names + " is given up", Risk.DATA_LOSS))
                 .run(() -> {
                     for (ClaimedVolume volume : volumes) {
                         if (volume.reachable()) {
                             ClusterClient node =
-                                    apis.of(
-                                            new AccessWiring(call.invocation())
-                                                    .selection()
-                                                    .one(volume.claim().hostname()));
+                                    apis.of(call.selection().one(volume.claim().hostname()));
                             if (node.volumes().find(volume.name()).isPresent()) {
                                 node.volumes().remove(volume.name());
                             }
@@ -112,8 +106,7 @@ final class VolumeRm implements Command {
                                                 + " on "
                                                 + each.node().hostname()))
                 .guarded(() ->
-                        new WorkspaceWiring(call.invocation())
-                                .risks()
+                        call.risks()
                                 .accept(
                                         "the data in "
                                                 + Risks.named(

@@ -1,9 +1,8 @@
 package belt.operations.applications.monitor;
 
-import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
-import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.Machine;
@@ -12,15 +11,20 @@ import java.util.List;
 
 /// What the stack `monitor` needs of the cluster's firewalls. Only the provider of its node is concerned: between sites
 /// its requests travel in a tunnel.
-///
-/// @param clusterContext the cluster
-public record MonitorRules(ClusterContext clusterContext) {
+public final class MonitorRules {
+
+    private final KeptRules kept;
+
+    public MonitorRules(KeptRules kept) {
+        this.kept = kept;
+    }
+
     /// The changes for a stack on this node: Grafana is open to those who may use the API.
     ///
     /// @param port Grafana's
     public List<RuleChange> plan(MonitorStack.Database database, Machine node, int port)
             throws InterruptedException {
-        var kept = new MachinesWiring(clusterContext).keptRules();
+
         if (!kept.hasFirewall(node.provider())) {
             return removal();
         }
@@ -38,7 +42,7 @@ public record MonitorRules(ClusterContext clusterContext) {
 
     private List<RuleChange> plan(String home, List<FirewallRule> rules)
             throws InterruptedException {
-        var kept = new MachinesWiring(clusterContext).keptRules();
+
         var changes = new ArrayList<RuleChange>();
         for (String provider : kept.providers()) {
             List<FirewallRule> wanted = provider.equals(home) ? rules : List.of();

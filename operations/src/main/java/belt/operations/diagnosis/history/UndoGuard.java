@@ -5,18 +5,31 @@ import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.tracking.OperationRecords;
-import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Prompt;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
+import java.time.InstantSource;
 
 /// Keeps an undo off the work of others: the latest change need not be the one that the operator has in mind.
-///
-/// @param entry the change
-public record UndoGuard(Invocation invocation, Apis apis, HistoryEntry entry) {
+public final class UndoGuard {
+
+    private final Apis apis;
+    private final Prompt prompt;
+    private final InstantSource clock;
+    private final HistoryEntry entry;
+
+    /// @param entry the change
+    public UndoGuard(Apis apis, Prompt prompt, InstantSource clock, HistoryEntry entry) {
+        this.apis = apis;
+        this.prompt = prompt;
+        this.clock = clock;
+        this.entry = entry;
+    }
+
     /// @param numbered whether the operator has named the change
     /// @throws BeltException.Refused if a running command made it, or if it is somebody else's and would be undone unseen
     public void check(boolean numbered) throws InterruptedException {
-        if (!numbered && invocation.prompt().yes() && !isOwn()) {
+        if (!numbered && prompt.yes() && !isOwn()) {
             throw new BeltException.Refused(
                             HistoryProblem.NOT_YOURS,
                             "the latest change is not yours: " + described())
@@ -51,7 +64,7 @@ public record UndoGuard(Invocation invocation, Apis apis, HistoryEntry entry) {
     private boolean isRunning() throws InterruptedException {
         try {
             return new OperationRecords(apis)
-                    .list(invocation.environment().clock().instant()).stream()
+                    .list(clock.instant()).stream()
                             .filter(each -> each.state().active() && !each.who().isEmpty())
                             .anyMatch(each -> name(each.command()).equals(name(entry.command())));
         } catch (BeltException.MissingCredentials _) {

@@ -3,7 +3,7 @@ package belt.operations.workspace.state;
 import belt.core.BeltException;
 
 /// Whether an invocation may change anything. One that only plans may not: everything that it could change, the files of
-/// `.belt/`, providers, machines and the cluster, gets this from {@link belt.operations.workspace.invocation.Invocation} and only
+/// `.belt/`, providers, machines and the cluster, gets this from the command's context and only
 /// reads.
 public enum Access {
     READ_WRITE,

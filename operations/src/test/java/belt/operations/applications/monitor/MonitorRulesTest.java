@@ -5,6 +5,7 @@ import static belt.operations.machines.firewall.FirewallWorld.EAST;
 import static belt.operations.machines.firewall.FirewallWorld.OCEAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.FirewallWorld;
 import belt.operations.machines.firewall.RuleChange;
@@ -33,7 +34,10 @@ class MonitorRulesTest {
 
     private List<String> up(MonitorStack.Database database, String node)
             throws InterruptedException {
-        return apply(new MonitorRules(world.context).plan(database, world.machine(node), 3000));
+        return apply(
+                new ApplicationsWiring(world.context)
+                        .monitorRules()
+                        .plan(database, world.machine(node), 3000));
     }
 
     private List<String> apply(List<RuleChange> changes) throws InterruptedException {
@@ -56,7 +60,7 @@ class MonitorRulesTest {
                 .contains("tcp 3000 from 192.0.2.8/32", "tcp 2376 from belt-demo")
                 .doesNotContain("tcp 3000 from 192.0.2.7/32");
         world.apply(AWS, "192.0.2.7/32", Optional.empty());
-        apply(new MonitorRules(world.context).removal());
+        apply(new ApplicationsWiring(world.context).monitorRules().removal());
         assertThat(world.ec2Rules(EAST)).containsExactlyInAnyOrderElementsOf(before);
     }
 

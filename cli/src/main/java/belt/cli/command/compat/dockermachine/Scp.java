@@ -320,7 +320,7 @@ final class Scp implements Command {
     private static List<Machine> chosen(Call call, String words) throws InterruptedException {
         return words.matches("[\\w.-]+")
                 ? List.of(call.cluster().inventory().require(words))
-                : new AccessWiring(call.invocation()).selection().of(List.of(words));
+                : call.selection().of(List.of(words));
     }
 
     private void copy(Call call, Fleet fleet, List<Source> sources, End target)
