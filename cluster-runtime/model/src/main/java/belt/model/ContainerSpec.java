@@ -68,6 +68,8 @@ public record ContainerSpec(
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 
+    public static final Duration DEFAULT_STOP_GRACE_PERIOD = Duration.ofSeconds(10);
+
     public ContainerSpec {
         labels = Map.copyOf(labels);
         command = List.copyOf(command);

@@ -18,6 +18,8 @@ public record UpdateConfig(
         @Nullable Duration monitor,
         double maxFailureRatio,
         @Nullable UpdateOrder order) {
+    public static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
+
     /// Swarm's own default: one at a time.
     public static final UpdateConfig DEFAULT =
             new UpdateConfig(1, Duration.ZERO, null, null, 0, null);

@@ -20,11 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The defaults of a service's spec (SwarmKit `api/defaults/service.go`).
 public final class ServiceDefaults {
-    private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
     private static final Duration RESTART_DELAY = RestartPolicy.DEFAULT.delayOrDefault();
-
-    /// How long a new task is watched for failure.
-    public static final Duration MONITOR = Duration.ofSeconds(5);
 
     private ServiceDefaults() {}
 
@@ -57,14 +53,17 @@ public final class ServiceDefaults {
                 base.parallelism(),
                 base.delay(),
                 base.failureAction(),
-                base.monitor() == null ? MONITOR : base.monitor(),
+                base.monitor() == null ? UpdateConfig.DEFAULT_MONITOR : base.monitor(),
                 base.maxFailureRatio(),
                 base.order());
     }
 
     private static ContainerSpec container(ContainerSpec container) {
         return container.stopGracePeriod() == null
-                ? container.change().stopGracePeriod(STOP_GRACE_PERIOD).build()
+                ? container
+                        .change()
+                        .stopGracePeriod(ContainerSpec.DEFAULT_STOP_GRACE_PERIOD)
+                        .build()
                 : container;
     }
 
@@ -104,7 +103,10 @@ public final class ServiceDefaults {
         return container
                 .change()
                 .isolation(container.isolation().equals("default") ? "" : container.isolation())
-                .stopGracePeriod(unless(container.stopGracePeriod(), STOP_GRACE_PERIOD))
+                .stopGracePeriod(
+                        unless(
+                                container.stopGracePeriod(),
+                                ContainerSpec.DEFAULT_STOP_GRACE_PERIOD))
                 .healthcheck(unless(container.healthcheck(), Healthcheck.INHERITED))
                 .mounts(
                         container.mounts().stream()
@@ -150,7 +152,9 @@ public final class ServiceDefaults {
                         config.parallelism(),
                         config.delay(),
                         unless(config.failureAction(), defaults.failureActionOrDefault()),
-                        unless(unless(config.monitor(), MONITOR), Duration.ZERO),
+                        unless(
+                                unless(config.monitor(), UpdateConfig.DEFAULT_MONITOR),
+                                Duration.ZERO),
                         config.maxFailureRatio(),
                         unless(config.order(), defaults.orderOrDefault())),
                 defaults);

@@ -11,6 +11,7 @@ import belt.engine.DockerEngine;
 import belt.engine.EngineProblem;
 import belt.engine.LogQuery;
 import belt.engine.NewContainer;
+import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class ContainerController implements Controller, ContainerWatch.Watcher {
     /// Characters of a failed health check's output that are shown.
     private static final int MAX_CHECK = 200;
-
-    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
     private final TaskWork work;
     private final ContainerPlan plan;
@@ -279,7 +278,8 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             return observe(state.get());
         }
         Duration grace = work.spec().task().container().stopGracePeriod();
-        engine.stop(state.get().id(), grace == null ? DEFAULT_GRACE : grace);
+        engine.stop(
+                state.get().id(), grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace);
         return engine.find(work.name()).map(this::observe).orElse(Observation.NONE);
     }
 

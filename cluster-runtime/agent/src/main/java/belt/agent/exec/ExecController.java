@@ -13,6 +13,7 @@ import belt.linux.CgroupLimits;
 import belt.linux.ControlGroup;
 import belt.linux.ProcessId;
 import belt.linux.ProcessNamespaces;
+import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import java.io.File;
@@ -30,7 +31,6 @@ import org.slf4j.LoggerFactory;
 /// Runs one task as a process. All state that must survive a restart of beltd is in the task's folder and the kernel.
 final class ExecController implements Controller, ExecWatch.Watched {
     private static final Logger LOG = LoggerFactory.getLogger(ExecController.class);
-    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -194,7 +194,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
             Duration grace = work.spec().task().container().stopGracePeriod();
             int signal = Signal.number(work.spec().task().container().stopSignal());
             program().ifPresent(program -> program.signal(signal));
-            Deadline.in(grace == null ? DEFAULT_GRACE : grace)
+            Deadline.in(grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace)
                     .await(POLL_INTERVAL, () -> folder.exitCode().isPresent());
         }
         killAll();

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// A rolling update in progress, in the leader's memory. A new leader starts over with the slots that are still
 /// outdated.
 final class UpdateRun {
-    private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /// The update of one slot: it waits for the new task, and then for the delay.
@@ -86,7 +85,7 @@ final class UpdateRun {
 
     Duration monitor() {
         Duration said = config.monitor();
-        return said == null || said.isZero() ? DEFAULT_MONITOR : said;
+        return said == null || said.isZero() ? UpdateConfig.DEFAULT_MONITOR : said;
     }
 
     /// How long the last new tasks are monitored before the update counts as completed.

@@ -10,7 +10,6 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.stack.Reconciler;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,9 @@ public final class ChangeRecorder {
             objects.remove(entry.name());
             switch (entry.edit()) {
                 case Edit.OfNetwork(_, _, var spec) when spec != null ->
-                        networks.put(entry.name(), spec.withLabels(withoutMarks(spec.labels())));
+                        networks.put(
+                                entry.name(),
+                                spec.withLabels(Reconciler.withoutMarks(spec.labels())));
                 case Edit.OfService(_, _, var spec) when spec != null ->
                         services.put(entry.name(), portable(spec, networkNames));
                 case Edit.OfNode(_, _, _, var spec) when spec != null ->
@@ -62,7 +63,7 @@ public final class ChangeRecorder {
 
     /// Without ids, which another cluster does not know.
     private static ServiceSpec portable(ServiceSpec spec, Map<String, String> networkNames) {
-        return spec.withLabels(withoutMarks(spec.labels()))
+        return spec.withLabels(Reconciler.withoutMarks(spec.labels()))
                 .withNetworkNames(networkNames)
                 .changeContainer(container ->
                         container
@@ -72,12 +73,5 @@ public final class ChangeRecorder {
 
     private static List<FileReference> withoutIds(List<FileReference> files) {
         return files.stream().map(file -> file.withId("")).toList();
-    }
-
-    /// Removes the labels by which `belt up` recognizes its objects.
-    private static Map<String, String> withoutMarks(Map<String, String> labels) {
-        var kept = new HashMap<>(labels);
-        kept.keySet().removeIf(each -> each.startsWith(Reconciler.MARKS));
-        return kept;
     }
 }

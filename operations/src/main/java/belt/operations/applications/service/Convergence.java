@@ -17,7 +17,6 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.group.StoredGroups;
-import belt.spec.ServiceDefaults;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -295,7 +294,7 @@ public final class Convergence {
         return Optional.ofNullable(service.spec().update())
                 .map(UpdateConfig::monitor)
                 .filter(Duration::isPositive)
-                .orElse(ServiceDefaults.MONITOR);
+                .orElse(UpdateConfig.DEFAULT_MONITOR);
     }
 
     private static boolean hasUpdateState(ServiceSummary service, UpdateStatus.State... states) {

@@ -45,7 +45,7 @@ public final class Reconciler {
         return spec.withLabels(withoutMarks(spec.labels()));
     }
 
-    static Map<String, String> withoutMarks(Map<String, String> labels) {
+    public static Map<String, String> withoutMarks(Map<String, String> labels) {
         var own = new HashMap<>(labels);
         own.keySet().removeIf(label -> label.startsWith(MARKS));
         return own;
