@@ -33,6 +33,11 @@ public final class EventStream implements AutoCloseable {
             attributes = Map.copyOf(attributes);
         }
 
+        /// Whether it is an event of one engine rather than of the cluster.
+        public boolean local() {
+            return document.text("scope").equals("local");
+        }
+
         public String name() {
             return attributes.getOrDefault("name", id);
         }

@@ -67,7 +67,12 @@ final class VolumeRm implements Command {
                     for (ClaimedVolume volume : volumes) {
                         if (volume.reachable()) {
                             ClusterClient node =
-                                    apis.of(call.selection().one(volume.claim().hostname()));
+                                    apis.of(
+                                            apis.requireMachine(
+                                                    apis.manager()
+                                                            .client()
+                                                            .nodes()
+                                                            .require(volume.claim().nodeId())));
                             if (node.volumes().find(volume.name()).isPresent()) {
                                 node.volumes().remove(volume.name());
                             }

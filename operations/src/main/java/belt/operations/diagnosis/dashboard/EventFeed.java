@@ -20,7 +20,7 @@ public final class EventFeed {
     private final Apis.Reached manager;
     private volatile boolean lost;
 
-    /// @param apis made by {@link Apis#watching}
+    /// @param apis one that skips a node that hangs
     /// @throws BeltException if no manager answers
     public EventFeed(Apis apis) throws InterruptedException {
         this.apis = apis;
@@ -58,7 +58,7 @@ public final class EventFeed {
 
     /// The manager's own engine makes and removes its part of a network as tasks come and go.
     private static boolean isNews(Event event) {
-        return !(event.type().equals("network") && event.document().text("scope").equals("local"));
+        return !(event.type().equals("network") && event.local());
     }
 
     private void watch(EventStream stream) {

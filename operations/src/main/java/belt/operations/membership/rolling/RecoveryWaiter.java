@@ -8,7 +8,6 @@ import belt.core.Outcome;
 import belt.core.RandomId;
 import belt.core.StopRequest;
 import belt.model.NodeSpec;
-import belt.model.Reachability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -158,7 +157,7 @@ public final class RecoveryWaiter {
     public Set<String> members() throws InterruptedException {
         var names = new HashSet<String>();
         try {
-            apis.manager().client().nodes().list().forEach(node -> names.add(node.hostname()));
+            names.addAll(nodesByName().keySet());
         } catch (BeltException e) {
             out.detail("the cluster does not answer: " + e.getMessage());
         }
@@ -168,14 +167,12 @@ public final class RecoveryWaiter {
     private Collection<String> ready() throws InterruptedException {
         var ready = new HashSet<String>();
         try {
-            for (NodeSummary node : apis.manager().client().nodes().list()) {
-                NodeSummary.Standing standing = node.standing();
-                boolean back =
-                        standing == null || standing.reachability() == Reachability.REACHABLE;
-                if (node.ready() && back) {
-                    ready.add(node.hostname());
-                }
-            }
+            nodesByName()
+                    .forEach((name, node) -> {
+                        if (node.ready() && (!node.manager() || node.reachable())) {
+                            ready.add(name);
+                        }
+                    });
         } catch (BeltException.Unreachable e) {
             out.detail("the cluster does not answer: " + e.getMessage());
         }
@@ -187,5 +184,9 @@ public final class RecoveryWaiter {
                 .filter(each -> each.standing().locked())
                 .map(each -> each.machine().name())
                 .collect(Collectors.toSet());
+    }
+
+    private Map<String, NodeSummary> nodesByName() throws InterruptedException {
+        return apis.machineNodes(apis.manager().client().nodes().list()).byName();
     }
 }

@@ -96,11 +96,12 @@ public record MemberSteps(
 
     /// The leader calls a restarting node ready for two minutes, so the API of one that has failed is asked too.
     private boolean isUsable(Batch batch, NodeSummary node) throws InterruptedException {
+        String name = nameOf(node);
         List<Machine> machine =
-                batch.machines(each -> each.name().equals(node.hostname())).stream()
+                batch.machines(each -> each.name().equals(name)).stream()
                         .map(cluster.inventory()::latest)
                         .toList();
-        return batch.findProblem(node.hostname()).isEmpty()
+        return batch.findProblem(name).isEmpty()
                 || (current(node).ready() && !apis.answering(machine).isEmpty());
     }
 
@@ -153,7 +154,7 @@ public record MemberSteps(
     Step promote(NodeSummary node) {
         return batch -> {
             if (!isUsable(batch, node)) {
-                throw batch.findProblem(node.hostname()).orElseThrow();
+                throw batch.findProblem(nameOf(node)).orElseThrow();
             }
             progress.state(node.hostname(), "promoting");
             nodes.setRole(node.id(), true);
@@ -188,5 +189,10 @@ public record MemberSteps(
         } catch (BeltException.Unreachable _) { // a new leader is being elected
             return false;
         }
+    }
+
+    /// The name of the node's machine.
+    String nameOf(NodeSummary node) {
+        return apis.machineNodes(List.of(node)).nameOf(node);
     }
 }

@@ -73,7 +73,7 @@ public record NodeUpgrade(
                 members.undrain(moving),
                 each -> {
                     if (moving.stream()
-                            .allMatch(node -> each.findProblem(node.hostname()).isEmpty())) {
+                            .allMatch(node -> each.findProblem(members.nameOf(node)).isEmpty())) {
                         evacuation.awaitReturn(waiting);
                     }
                 },

@@ -1,7 +1,6 @@
 package belt.operations.up.autoscale;
 
 import belt.client.ClaimSummary;
-import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
@@ -142,8 +141,9 @@ public final class GroupChanges {
                 Set<String> joined =
                         Stream.concat(
                                         spared.stream(),
-                                        members.nodes(creation.request().names()).stream()
-                                                .map(NodeSummary::hostname))
+                                        members
+                                                .names(members.nodes(creation.request().names()))
+                                                .stream())
                                 .collect(Collectors.toSet());
                 joins.get().revoke(creation.tokens());
                 paid |= !creations.get().rollback(creation, joined).isEmpty();

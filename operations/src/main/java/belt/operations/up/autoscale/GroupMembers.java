@@ -27,6 +27,11 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
         return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
     }
 
+    /// The names of the machines of these nodes.
+    List<String> names(List<NodeSummary> nodes) {
+        return nodes.stream().map(apis.machineNodes(nodes)::nameOf).toList();
+    }
+
     List<Machine> machines(List<String> names) {
         Set<String> wanted = Set.copyOf(names);
         return cluster.inventory().machines().stream()
@@ -48,8 +53,8 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
                                 AppliedNode.merge(spec.labels(), group.machines().labels())));
     }
 
-    void removeNodes(List<String> names) throws InterruptedException {
-        each(nodes(names), changes::remove);
+    void removeNodes(List<NodeSummary> nodes) throws InterruptedException {
+        each(nodes, changes::remove);
     }
 
     private interface NodeWork {

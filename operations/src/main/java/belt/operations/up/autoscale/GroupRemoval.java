@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.machine.MachineRemover;
 import belt.operations.membership.member.Evacuation;
@@ -54,10 +55,10 @@ public record GroupRemoval(
     /// The machine goes before the node's record, whose mark tells the next controller what is left to do.
     void remove(List<String> names) throws InterruptedException {
         List<NodeSummary> marked = members.nodes(names);
+        MachineNodes mapping = apis.machineNodes(marked);
         var going = new ArrayList<>(names);
         // A machine whose node was removed since the decision cannot be asked.
-        Set<String> withNode =
-                marked.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        Set<String> withNode = mapping.byName().keySet();
         members.machines(names).stream()
                 .filter(machine ->
                         !withNode.contains(machine.name()) && !vanished.contains(machine.id()))
@@ -65,7 +66,7 @@ public record GroupRemoval(
         try {
             List<NodeSummary> staying = empty(marked);
             keep(staying);
-            staying.forEach(node -> going.remove(node.hostname()));
+            staying.forEach(node -> going.remove(mapping.nameOf(node)));
         } catch (BeltException e) {
             keep(marked);
             throw e;
@@ -74,7 +75,8 @@ public record GroupRemoval(
         removed.stream()
                 .filter(Outcome.Failed.class::isInstance)
                 .forEach(each -> going.remove(each.node()));
-        members.removeNodes(going);
+        members.removeNodes(
+                marked.stream().filter(node -> going.contains(mapping.nameOf(node))).toList());
         OutcomeSummary.require(removed, "were not removed");
     }
 
@@ -104,7 +106,7 @@ public record GroupRemoval(
                         .collect(Collectors.toSet());
         // The last report of a node that failed during its drain may be out of date.
         List<NodeSummary> drained =
-                members.nodes(going.stream().map(NodeSummary::hostname).toList()).stream()
+                members.nodes(members.names(going)).stream()
                         .filter(node -> node.ready() || !wereUp.contains(node.id()))
                         .toList();
         Set<String> confirmed =
@@ -117,8 +119,9 @@ public record GroupRemoval(
     /// Asks the nodes what they hold.
     private List<NodeSummary> removable(List<NodeSummary> nodes, Room room)
             throws InterruptedException {
+        MachineNodes mapping = apis.machineNodes(nodes);
         Map<String, Machine> existing =
-                members.machines(nodes.stream().map(NodeSummary::hostname).toList()).stream()
+                members.machines(nodes.stream().map(mapping::nameOf).toList()).stream()
                         .filter(machine -> !vanished.contains(machine.id()))
                         .collect(Collectors.toMap(Machine::name, machine -> machine));
         room.read(nodes);
@@ -130,7 +133,8 @@ public record GroupRemoval(
                                 || !node.labels()
                                         .getOrDefault(NodeLabels.RETIRING, "")
                                         .equals(DEAD))
-                .filter(node -> guard.findReason(node, existing.get(node.hostname())).isEmpty())
+                .filter(node ->
+                        guard.findReason(node, existing.get(mapping.nameOf(node))).isEmpty())
                 .toList();
     }
 

@@ -56,6 +56,10 @@ public final class GroupSurvey {
     private final Map<String, String> keptIdle = new HashMap<>();
 
     private Set<String> keptDead = Set.of();
+
+    /// That of the current survey.
+    private MachineNodes mapping = MachineNodes.withoutMachines(List.of());
+
     private Instant spareSought = Instant.EPOCH;
 
     private MachineListing.Look machines = new MachineListing.Look(List.of(), Set.of(), List.of());
@@ -101,12 +105,13 @@ public final class GroupSurvey {
             throws InterruptedException {
         Instant now = clock.instant();
         List<NodeSummary> all = manager.nodes().list();
-        Map<String, NodeSummary> nodes = MachineNodes.of(cluster, all).byName();
+        mapping = MachineNodes.of(cluster, all);
+        Map<String, NodeSummary> nodes = mapping.byName();
         keptDead = Set.copyOf(status.keptDead());
         List<NodeSummary> down =
                 nodes.values().stream()
                         .filter(GroupSurvey::isLost)
-                        .filter(node -> !keptDead.contains(node.hostname()))
+                        .filter(node -> !keptDead.contains(mapping.nameOf(node)))
                         .toList();
         list(nodes, thorough, now);
         Map<String, Machine> byName =
@@ -141,7 +146,7 @@ public final class GroupSurvey {
                 List<NodeSummary> candidates =
                         serving.stream()
                                 .filter(node ->
-                                        !node.manager() && byName.containsKey(node.hostname()))
+                                        !node.manager() && byName.containsKey(mapping.nameOf(node)))
                                 .toList();
                 room.read(candidates);
                 guard.ask(
@@ -188,7 +193,7 @@ public final class GroupSurvey {
                 rules,
                 groups,
                 nodes.size(),
-                down.stream().map(NodeSummary::hostname).toList(),
+                down.stream().map(mapping::nameOf).toList(),
                 nodes.values().stream().noneMatch(node -> node.state() == NodeState.UNKNOWN),
                 status.at(now).replaced().size());
     }
@@ -198,7 +203,7 @@ public final class GroupSurvey {
             List<NodeSummary> nodes, Map<String, Machine> byName, DataGuard guard, Room room) {
         var free = new ArrayList<NodeSummary>();
         for (NodeSummary node : nodes) {
-            Optional<String> reason = guard.findReason(node, byName.get(node.hostname()));
+            Optional<String> reason = guard.findReason(node, byName.get(mapping.nameOf(node)));
             if (reason.isEmpty()) {
                 free.add(node);
             } else if (room.isEmpty(node)) {
@@ -392,7 +397,7 @@ public final class GroupSurvey {
                 return Member.State.SET_ASIDE;
             }
             if (lasts(downSince, node.id(), rules.down())
-                    || (!node.ready() && keptDead.contains(node.hostname()))
+                    || (!node.ready() && keptDead.contains(mapping.nameOf(node)))
                     || stopped && lasts(downSince, node.id(), SETTLING)) {
                 return Member.State.DEAD;
             }
