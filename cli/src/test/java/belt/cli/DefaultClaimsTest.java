@@ -1,12 +1,14 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.ClaimChange;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
@@ -203,6 +205,52 @@ class DefaultClaimsTest {
         assertThat(run.err).contains("several replicas of shop_db");
         deploy(0, DB.formatted("x-belt: {overlap: true}"), "");
         belt(0, "service scale -d shop_db=2");
+    }
+
+    @Test
+    void theRemedyForSeveralWritersWorks() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        belt(10, "service scale shop_db=2");
+        String remedy =
+                "service update --label-add belt.claims.overlap=shop_data --replicas 2 shop_db";
+        assertThat(run.err).contains("belt " + remedy);
+        belt(0, remedy);
+    }
+
+    @Test
+    void aRollbackCannotPutSeveralReplicasOnAClaim() throws IOException {
+        deploy(
+                0,
+                DB.formatted("")
+                        .replace(
+                                "QUICK",
+                                "QUICK, replicas: 2, placement: {constraints: [node.role==manager]}"),
+                "");
+        deploy(0, DB.formatted("x-belt: {claim: true}"), "");
+        belt(10, "service update --rollback --plan shop_db");
+        assertThatThrownBy(() ->
+                        nodes.api().services().rollback(nodes.api().services().require("shop_db")))
+                .hasMessageContaining("several replicas of shop_db");
+    }
+
+    @Test
+    void aNewServiceCannotPutSeveralReplicasOnAClaim() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        belt(0, "stack rm -y shop");
+        deploy(10, DB.formatted("").replace("QUICK", "QUICK, replicas: 2"), "--plan");
+        belt(
+                10,
+                "service create -d --name db --replicas 2 --mount source=shop_data,target=/data db");
+        ServiceSpec spec =
+                ServiceSpec.ofImage("db", "db")
+                        .withReplicas(2)
+                        .changeContainer(container ->
+                                container.mounts(
+                                        List.of(Mount.of("volume", "shop_data", "/data", false))));
+        assertThatThrownBy(() -> nodes.api().services().create(spec))
+                .hasMessageContaining("several replicas of db");
+        // a volume that two services share, of which the one with several replicas is created first
+        deploy(0, SHARED.formatted("", "", "").replaceFirst("QUICK", "QUICK, replicas: 2"), "");
     }
 
     @Test

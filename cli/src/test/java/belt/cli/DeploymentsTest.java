@@ -77,6 +77,8 @@ class DeploymentsTest {
 
         failing.lift();
         nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        run.belt(0, "stack", "deploy", "--plan", "shop");
+        assertThat(run.out).contains("~ job shop_migrate  run again");
         deploy(0, file);
         assertThat(nodes.tasks().all())
                 .extracting(task -> task.spec().name())

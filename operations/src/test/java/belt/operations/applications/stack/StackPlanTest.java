@@ -202,7 +202,8 @@ class StackPlanTest {
                                 .spec()
                                 .labels()
                                 .containsKey(StackPlan.MARK));
-        StackSpec marked = wanted(SHOP).withLabel(StackPlan.MARK, "compose");
+        StackSpec marked =
+                wanted(SHOP).withLabel(StackPlan.MARK, "compose").withFiles(wanted(SHOP).files());
         LiveStack live = deployed(marked);
         assertThat(plan(wanted(SHOP), live)).allMatch(line -> line.startsWith("= "));
         assertThat(StackPlan.abandoned(live, "shop")).isEmpty();
@@ -217,6 +218,7 @@ class StackPlanTest {
         StackSpec old =
                 wanted(SHOP)
                         .withLabel(StackPlan.MARK, "compose")
+                        .withFiles(wanted(SHOP).files())
                         .mapServices(spec -> spec.withoutLabel(StackPlan.MARK));
         List<String> lines =
                 StackPlan.of(
