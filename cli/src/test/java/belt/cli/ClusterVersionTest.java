@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.daemon.testkit.Await;
 import belt.model.state.GroupStatus;
 import belt.model.state.OperationRecord;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;

@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import belt.operations.membership.join.JoinUserData;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.GroupRules;

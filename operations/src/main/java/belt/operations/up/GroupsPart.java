@@ -4,7 +4,7 @@ import belt.model.group.GroupLabels;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.MachineListing;

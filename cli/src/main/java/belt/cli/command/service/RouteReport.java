@@ -6,8 +6,8 @@ import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.route.RouteState;
-import belt.operations.applications.route.RouteStates;
+import belt.operations.applications.service.RouteState;
+import belt.operations.applications.service.RouteStates;
 import java.util.Collection;
 import java.util.List;
 

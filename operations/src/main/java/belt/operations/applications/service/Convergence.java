@@ -16,7 +16,7 @@ import belt.model.state.GroupStatus;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -7,7 +7,7 @@ import belt.core.Words;
 import belt.model.group.GroupLabels;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

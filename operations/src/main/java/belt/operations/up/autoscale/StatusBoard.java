@@ -8,7 +8,7 @@ import belt.model.state.GroupDecision;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.group.StoredGroups;
+import belt.operations.machines.machine.StoredGroups;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.invocation.Reporter;

@@ -1,4 +1,4 @@
-package belt.operations.applications.route;
+package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
@@ -15,7 +15,7 @@ import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.route.RouteState.Stage;
+import belt.operations.applications.service.RouteState.Stage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

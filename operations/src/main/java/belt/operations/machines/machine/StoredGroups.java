@@ -1,4 +1,4 @@
-package belt.operations.applications.group;
+package belt.operations.machines.machine;
 
 import belt.client.ClusterClient;
 import belt.client.ResourceClient;

@@ -1,4 +1,4 @@
-package belt.operations.applications.route;
+package belt.operations.applications.service;
 
 import belt.model.route.Route;
 
