@@ -1,9 +1,12 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// An application as one or several compose files describe it: merged, with variables filled in, all in the long form and every path
 /// absolute.
@@ -11,7 +14,16 @@ import java.util.Map;
 /// @param content the sections that the files have, `services` first
 /// @param places where services, entries of sections, and the names that services use stand: `web`, `/networks/back`, `web/networks/back`
 /// @param notices messages for the operator, a line each
-public record Compose(JsonObject content, Map<String, String> places, List<String> notices) {
+/// @param tool the tool whose behaviour the application gets
+/// @param directory the project directory, to which the files' paths were relative
+/// @param variables looks up a variable in the operator's environment and then in `.env`
+public record Compose(
+        JsonObject content,
+        Map<String, String> places,
+        List<String> notices,
+        Tool tool,
+        Path directory,
+        Function<String, Optional<String>> variables) {
     public Compose {
         places = Map.copyOf(places);
         notices = List.copyOf(notices);
@@ -50,5 +62,9 @@ public record Compose(JsonObject content, Map<String, String> places, List<Strin
     /// Where a service stands, `compose.yaml:3:5`.
     public String place(String service) {
         return places.getOrDefault(service, service);
+    }
+
+    Compose withNotices(List<String> others) {
+        return new Compose(content, places, others, tool, directory, variables);
     }
 }

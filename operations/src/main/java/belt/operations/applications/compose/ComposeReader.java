@@ -70,9 +70,7 @@ public final class ComposeReader {
         }
         String notice =
                 "docker compose would read this differently: " + String.join(", ", differing);
-        return new Compose(
-                stack.content(),
-                stack.places(),
+        return stack.withNotices(
                 Stream.concat(stack.notices().stream(), Stream.of(notice)).toList());
     }
 
@@ -118,7 +116,14 @@ public final class ComposeReader {
     private Compose finished(Project project, Map<String, Object> merged) {
         Findings findings = project.findings();
         var content = JsonObject.of(Sections.checked(merged, findings));
-        var compose = new Compose(content, findings.places(), List.of());
+        var compose =
+                new Compose(
+                        content,
+                        findings.places(),
+                        List.of(),
+                        Tool.STACK,
+                        project.folder(),
+                        project.variables()::find);
         Map<String, JsonObject> services = compose.section("services");
         if (services.isEmpty()) {
             throw new BeltException.InvalidInput(
@@ -154,7 +159,7 @@ public final class ComposeReader {
         notices.addAll(unawaited);
         open(services, notices);
         say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
-        return new Compose(content, findings.places(), notices);
+        return compose.withNotices(notices);
     }
 
     private static void say(List<String> notices, String what, Collection<String> names) {

@@ -50,7 +50,15 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
                     "a service does without " + String.join(", ", findings.ignored()));
         }
         var names =
-                new Namespace("", new Compose(JsonObject.empty(), findings.places(), List.of()));
+                new Namespace(
+                        "",
+                        new Compose(
+                                JsonObject.empty(),
+                                findings.places(),
+                                List.of(),
+                                Tool.STACK,
+                                folder,
+                                project.variables()::find));
         ServiceSpec spec = new ServiceConverter(names, name, service).convert();
         Set<ServiceField> fields = EnumSet.allOf(ServiceField.class);
         fields.removeIf(field -> !sets(service, spec, field));
