@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,7 @@ class UpgradeIT {
 
     private static final boolean FROM_LAST = LAST.startsWith(RELEASED);
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
+    private static final String INTERRUPTED = "interrupted belt node drain";
     private static final String VERSION = "0.2.0";
     private static final Path BUNDLES =
             Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
@@ -32,16 +35,20 @@ class UpgradeIT {
 
     private Operator operator;
     private HostState before;
+    private @Nullable Running releasedAutoscaler;
 
     @BeforeAll
     void needs(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
         Needs.assumeProgram("restic");
+        Needs.assumeProgram("haproxy");
+        Needs.assumeProgram("openssl");
         operator = new Operator(Operator.CLONE, folder);
         before = HostState.now();
     }
 
-    private void makeAClusterWithTheReleasedBelt() throws Exception {
+    /// @return the released belt, in the same folder
+    private Operator makeAClusterWithTheReleasedBelt() throws Exception {
         operator.file(
                 "demo.yaml",
                 """
@@ -50,9 +57,11 @@ class UpgradeIT {
                 machines:
                   - {name: "manager[1:3]", role: manager, size: 1gb}
                   - {name: worker1, size: 1gb}
+                  %s
                 services:
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
-                """);
+                """
+                        .formatted(FROM_LAST ? "- {name: 'pool[1:2]', min: 0, max: 1}" : ""));
         // Maven may have to fetch libraries
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         String released =
@@ -75,8 +84,111 @@ class UpgradeIT {
         }
         old.belt("up", "-y", "demo.yaml").succeeds();
         if (FROM_LAST) {
+            interruptAnOperation(old);
+            prepareTheProxy(old);
             backUpAVolume(old);
+            old.belt("operator", "create", "ada", "--role", "admin").succeeds();
+            releasedAutoscaler = old.begin("cluster", "autoscale");
+            releasedAutoscaler.awaitErr(Pattern.compile("keeping 0 to 1 machines"));
         }
+        return old;
+    }
+
+    /// The proxy runs on the worker, which is the last node with the released version.
+    private void prepareTheProxy(Operator released) throws Exception {
+        released.belt("node", "update", "--label-add", "belt.proxy=true", "worker1").succeeds();
+        run(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop.test -addext subjectAltName=DNS:shop.test -out tls.crt -keyout tls.key");
+    }
+
+    /// Interrupts a drain while it waits for a task that is healthy only on the drained node.
+    private void interruptAnOperation(Operator released) throws Exception {
+        String pin = "node.hostname==manager3";
+        output(
+                released,
+                "docker",
+                "service",
+                "create",
+                "-q",
+                "--no-resolve-image",
+                "--name=stuck",
+                "--constraint=" + pin,
+                "--env=NODE={{.Node.Hostname}}",
+                "--health-cmd=test $NODE = manager3",
+                "--health-interval=1s",
+                "--health-start-period=1h",
+                "--update-monitor=1s",
+                "hello");
+        output(released, "docker", "service", "update", "-d", "--constraint-rm=" + pin, "stuck");
+        Running drain = released.begin("node", "drain", "-y", "manager3");
+        Operator.eventually("the drain is recorded", () -> operations(operator).contains("drain"));
+        drain.terminate();
+        drain.end();
+        assertThat(operations(operator)).contains(INTERRUPTED);
+        output(released, "service", "rm", "-y", "stuck");
+        output(released, "node", "update", "--availability", "active", "manager3");
+    }
+
+    private static String operations(Operator belt) {
+        return output(belt, "op", "ls", "-o", "template={{state}} {{command}}");
+    }
+
+    private static String output(Operator belt, String... words) {
+        try {
+            return belt.belt(words).succeeds().out();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private void run(String command) throws Exception {
+        operator.run(List.of(command.split(" "))).succeeds();
+    }
+
+    private String resources(String kind) {
+        return output(
+                operator,
+                "ssh",
+                "manager1",
+                "--",
+                "curl -sSf --unix-socket /run/docker.sock http://node/belt/v1/resources/" + kind);
+    }
+
+    /// The cluster's version and its stored labels.
+    private String clusterSpec() {
+        return output(
+                operator,
+                "docker",
+                "info",
+                "-f",
+                "{{.Swarm.Cluster.Version.Index}} {{.Swarm.Cluster.Spec.Labels}}");
+    }
+
+    private void theCertificateIsServed() throws Exception {
+        run(
+                "curl -sSf --noproxy * --retry 10 --retry-all-errors --cacert tls.crt --resolve shop.test:443:"
+                        + ip("manager1")
+                        + " https://shop.test/");
+    }
+
+    /// The managers have migrated, and the worker and the autoscaler still run the released version.
+    private void theStateIsIntactForBothVersions(Operator released) throws Exception {
+        assertThat(resources("certificate")).contains("belt-cert-shop.test");
+        assertThat(clusterSpec()).doesNotContain("belt.op.", "belt.groups.");
+        for (Operator belt : List.of(operator, released)) {
+            assertThat(operations(belt)).contains(INTERRUPTED, "done belt manager upgrade");
+            assertThat(output(belt, "why", "pool"))
+                    .contains("min 0, max 1")
+                    .doesNotContain("no controller");
+            assertThat(output(belt, "up", "--plan", "demo.yaml")).doesNotContain("pool");
+        }
+        operator.belt("service", "update", "--force", "belt-proxy").succeeds();
+        theCertificateIsServed();
+
+        // This needs the operator CA from the mirror.
+        var admin =
+                new Operator(Operator.CLONE, operator.folder().resolve(".belt/demo/operators/ada"));
+        admin.belt("operator", "create", "bob", "--role", "read").succeeds();
     }
 
     private void backUpAVolume(Operator released) throws Exception {
@@ -87,12 +199,13 @@ class UpgradeIT {
                   db:
                     image: hello
                     volumes: ["data:/data"]
+                    x-belt: {routes: [{host: shop.test, certificate: tls, key: tls-key}]}
                     deploy: {placement: {constraints: [node.role==worker]}, restart_policy: {delay: 1s}, update_config: {monitor: 1s}}
                 volumes:
                   data:
                     x-belt:
                       backup: {repository: /srv/backups, password: key, keep: 1, schedule: "0 0 29 2 *"}
-                secrets: {key: {content: hunter2}}
+                secrets: {key: {content: hunter2}, tls: {file: tls.crt}, tls-key: {file: tls.key}}
                 """);
         released.belt("stack", "deploy", "--resolve-image", "never", "shop").succeeds();
         inTheTask("echo one >/data/rows");
@@ -129,13 +242,16 @@ class UpgradeIT {
         if (operator == null) {
             return; // skipped
         }
+        if (releasedAutoscaler != null) {
+            releasedAutoscaler.kill();
+        }
         operator.belt("down", "-y", "--accept-risk", "data-loss", "demo.yaml");
         Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
     }
 
     @Test
     void upgradesWhileTheServiceAnswers() throws Exception {
-        makeAClusterWithTheReleasedBelt();
+        Operator released = makeAClusterWithTheReleasedBelt();
         // as the manual says for slow machines: the released leader waits for no restart
         operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
         List<String> tasks = runningTasks();
@@ -151,6 +267,9 @@ class UpgradeIT {
             String build = VERSION + commit();
             assertThat(versions())
                     .containsExactly(build, build, build, FROM_LAST ? "0.2.0" : "0.1.0");
+            if (FROM_LAST) {
+                theStateIsIntactForBothVersions(released);
+            }
             operator.belt("node", "upgrade", "-y").succeeds();
             assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
         }
@@ -166,7 +285,14 @@ class UpgradeIT {
         assertThat(onAllNodes(INGRESS_ROUTES)).isEmpty();
         assertThat(fromANeighbour()).isEqualTo("000");
         if (FROM_LAST) {
+            String spec = clusterSpec();
+            String status = resources("group-status");
             theVolumeIsIntactAndRestorable();
+            theCertificateIsServed();
+            Operator.eventually(
+                    "a heartbeat of the released autoscaler",
+                    () -> !resources("group-status").equals(status));
+            assertThat(clusterSpec()).isEqualTo(spec);
         }
     }
 

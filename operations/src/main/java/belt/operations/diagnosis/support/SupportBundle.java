@@ -9,6 +9,9 @@ import belt.core.Fanout;
 import belt.core.FileFailure;
 import belt.core.Outcome;
 import belt.core.json.Json;
+import belt.model.state.GroupDecision;
+import belt.model.state.GroupStatus;
+import belt.model.state.OperationRecord;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +91,13 @@ public final class SupportBundle {
             return;
         }
         document("cluster.json", () -> client.documents().cluster().members());
+        document(
+                "state.json",
+                () ->
+                        Stream.of(OperationRecord.KIND, GroupStatus.KIND, GroupDecision.KIND)
+                                .flatMap(kind -> client.resources().list(kind).stream())
+                                .map(each -> each.name() + ": " + each.value())
+                                .toList());
         document(
                 "nodes.json",
                 () -> client.documents().nodes().stream().map(JsonObject::members).toList());
