@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ public final class NodeDescriber {
     private static final NodeDescription.TlsInfo NO_CERTIFICATE =
             new NodeDescription.TlsInfo("", "", "");
     private static final List<String> WITHOUT_NETWORKS =
-            List.of(
+            withContainerFeatures(
                     NodeDescription.FILES,
                     NodeDescription.ROOT_ROTATION,
                     NodeDescription.RAFT_KEY,
@@ -47,7 +48,7 @@ public final class NodeDescriber {
 
     /// All features of this version.
     public static final List<String> ON_NETWORKS =
-            List.of(
+            withContainerFeatures(
                     NodeDescription.FILES,
                     NodeDescription.NETWORKS,
                     NodeDescription.ROOT_ROTATION,
@@ -185,10 +186,15 @@ public final class NodeDescriber {
 
     private List<String> features() {
         var features = new ArrayList<>(onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS);
-        features.addAll(ContainerFeatures.CURRENT.supported());
+
         if (engine != null) {
             features.add(NodeDescription.IMAGES);
         }
         return features;
+    }
+
+    private static List<String> withContainerFeatures(String... features) {
+        return Stream.concat(Stream.of(features), ContainerFeatures.CURRENT.supported().stream())
+                .toList();
     }
 }
