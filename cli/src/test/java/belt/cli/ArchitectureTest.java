@@ -12,8 +12,10 @@ import belt.cli.command.LockedRun;
 import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ChangePolicy;
 import belt.core.testkit.ArchitectureContract;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.ApiClients;
 import belt.operations.access.mirror.ClusterLock;
+import belt.operations.access.mirror.ClusterLocks;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -191,12 +193,10 @@ class ArchitectureTest extends ArchitectureContract {
                 .that()
                 .resideOutsideOfPackage(ClusterLock.class.getPackageName())
                 .and(not(type(LockedRun.class)))
+                .and(not(type(AccessWiring.class)))
                 .should()
-                .accessTargetWhere(
-                        describe(
-                                "it takes or releases the lock",
-                                access ->
-                                        access.getTargetOwner().isEquivalentTo(ClusterLock.class)))
+                .accessClassesThat()
+                .belongToAnyOf(ClusterLock.class, ClusterLocks.class)
                 .check(main());
     }
 }

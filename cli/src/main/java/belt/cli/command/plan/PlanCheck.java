@@ -33,10 +33,12 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                     "secret create",
                     "config create");
 
-    /// New values that older releases printed like this one does, but under the API's field names.
-    private static final Pattern OLD_VALUE =
+    /// New images, environment values and replica counts, which all releases print alike except for the field's name.
+    private static final Pattern NEW_VALUE =
             Pattern.compile(
-                    "  \\+ (?:TaskTemplate\\.ContainerSpec\\.(?:Image|Env)|Mode\\.(?:Replicated\\.)?Replicas)(: .*)");
+                    "  \\+ (?:image|environment|deploy\\.replicas"
+                            + "|TaskTemplate\\.ContainerSpec\\.(?:Image|Env)"
+                            + "|Mode\\.(?:Replicated\\.)?Replicas): (.*)");
 
     /// @throws BeltException.Conflict if the lines or the inputs differ
     void require(List<String> lines, PlanInputs inputs) {
@@ -73,14 +75,16 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
             return now.equals(saved.lines());
         }
         return headings(now).equals(headings(saved.lines()))
-                && saved.lines().stream()
-                        .map(OLD_VALUE::matcher)
-                        .filter(Matcher::matches)
-                        .allMatch(value ->
-                                now.stream()
-                                        .anyMatch(line ->
-                                                line.startsWith("  + ")
-                                                        && line.endsWith(value.group(1))));
+                && newValues(now).equals(newValues(saved.lines()));
+    }
+
+    private static List<String> newValues(List<String> lines) {
+        return lines.stream()
+                .map(NEW_VALUE::matcher)
+                .filter(Matcher::matches)
+                .map(value -> value.group(1))
+                .sorted()
+                .toList();
     }
 
     /// The lines of steps, without their field lines and alignment.
