@@ -26,7 +26,8 @@ public final class TarOutput {
         this.ownerName = ownerName;
     }
 
-    /// Also writes `root` as the user and group name of each entry.
+    /// Also writes `root` as the user and group name of each entry, and ends checksums with two spaces. The digest of the `hello` image
+    /// depends on these bytes.
     public static TarOutput withOwnerNames(OutputStream out) {
         return new TarOutput(out, "root");
     }
@@ -121,6 +122,7 @@ public final class TarOutput {
         text(block, 263, "00");
         text(block, 265, ownerName);
         text(block, 297, ownerName);
+        block[154] = (byte) (ownerName.isEmpty() ? 0 : ' ');
         block[155] = ' ';
         octal(block, 148, 6, checksum(block));
         out.write(block);
