@@ -108,6 +108,7 @@ class ImagesIT extends SharedCluster {
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
         aPublicImageIsPulledOnce();
+        aSiblingsImageIsABase();
         aPushedImageIsABase();
         aFullDiskLosesOnlyUnusedImages();
     }
@@ -123,7 +124,7 @@ class ImagesIT extends SharedCluster {
     }
 
     private void aChangedFileSendsOnlyItsLayer() {
-        deploy("echo two >app/page");
+        assertThat(deploy("echo two >app/page")).contains("uploading 1 of ");
         assertEveryTaskHas("two");
         assertThat(log("node2"))
                 .contains("5 of 5 layers were missing", "1 of 5 layers were missing")
@@ -154,11 +155,29 @@ class ImagesIT extends SharedCluster {
         assertEveryTaskHas("three");
     }
 
+    private void aSiblingsImageIsABase() {
+        sh.ok(
+                """
+                belt stack deploy -c - family <<'END'
+                services:
+                  child:
+                    build: {context: tool, dockerfile_inline: "FROM family-parent\\nARG TARGETOS\\nRUN echo $$TARGETOS >/os"}
+                    command: sleep 9999
+                    stop_signal: SIGKILL
+                  parent: {build: {context: app, target: base}, deploy: {replicas: 0}}
+                END
+                """);
+        assertThat(sh.ok("belt exec family_child -- cat /os; belt stack rm -y family >&2"))
+                .isEqualTo("linux");
+    }
+
     private void aPushedImageIsABase() {
         sh.ok(
                 "cp app/Dockerfile good; sed -i '/^CMD/a COPY --from=belt.internal/tool:1 /version /www/page' app/Dockerfile");
         assertThat(deploy("true")).contains("building shop_web on node3");
         assertEveryTaskHas("1");
+        deploy("belt image push --archive tool.tar.gz tool:1");
+        assertEveryTaskHas("2");
         assertThat(sh.fails(1, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
                 .contains("the cluster has no image belt.internal/tool:9");
         deploy("mv good app/Dockerfile");
@@ -238,6 +257,6 @@ class ImagesIT extends SharedCluster {
 
         assertThat(sh.fails(1, "belt image push --archive tool.tar.gz tool:4")).contains("is full");
         sh.ok("belt docker service rollback -q shop_web");
-        assertEveryTaskHas("1");
+        assertEveryTaskHas("2");
     }
 }

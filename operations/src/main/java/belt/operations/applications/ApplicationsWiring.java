@@ -3,13 +3,13 @@ package belt.operations.applications;
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.operations.access.AccessWiring;
+import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.stack.Images;
-import belt.operations.applications.stack.StackBuilds;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.machines.MachinesWiring;
@@ -36,8 +36,13 @@ public final class ApplicationsWiring {
     }
 
     public ImageDelivery imageDelivery() {
-        return new ImageDelivery(
-                access.apis(), context.out(), context.interrupts(), access.polling());
+        return new ImageDelivery(access.apis(), context.interrupts(), access.polling());
+    }
+
+    /// @param logins registry credentials, by image
+    public ImageBuilds imageBuilds(Map<String, Secret> logins) {
+        return new ImageBuilds(
+                access.apis(), imageDelivery(), context.out(), context.interrupts(), logins);
     }
 
     /// @param logins registry credentials, by image
@@ -53,7 +58,7 @@ public final class ApplicationsWiring {
                 context.interrupts(),
                 convergence(),
                 new Images(context.out(), logins),
-                new StackBuilds(imageDelivery()));
+                imageBuilds(logins));
     }
 
     /// For images that need no credentials.

@@ -50,6 +50,13 @@ public final class UpWiring {
         return new CostEstimate(machines.creator(progress), context.environment(), context.out());
     }
 
+    public BuildCheck buildCheck(ComposePart compose) {
+        return new BuildCheck(
+                applications.imageBuilds(compose.logins()),
+                machines.creator(Progress.NONE),
+                context.out());
+    }
+
     public Teardown teardown(Progress progress) {
         return new Teardown(
                 context.workspace(),

@@ -97,6 +97,7 @@ final class StackDeploy implements Command {
             return deployBackups(call, run, plan.backupsOnly());
         }
         plan.requireCapableManagers(manager);
+        applications.imageBuilds(logins).check(plan.builds());
         var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())
                 .binding(plan.inputs())

@@ -68,6 +68,7 @@ final class UpRounds {
         try {
             while (true) {
                 Comparison plan = compare();
+                new UpWiring(context).buildCheck(compose).check(plan);
                 execution(plan).run(() -> execute(plan));
                 if (executed.isEmpty()) {
                     return Optional.empty();

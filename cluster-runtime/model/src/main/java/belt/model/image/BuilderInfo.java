@@ -11,11 +11,19 @@ import java.util.regex.Pattern;
 public record BuilderInfo(String engine, String buildx) {
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,6})\\.(\\d{1,6}).*");
 
-    /// Why the node cannot use BuildKit. Engine 23 is the first whose built-in frontend has here-documents and named contexts.
+    /// Why an engine cannot build with BuildKit. Version 23 is the first whose built-in frontend has here-documents and named contexts.
+    public static Optional<String> findEngineObstacle(String engine) {
+        return isOlder(engine, 23, 0)
+                ? Optional.of("Docker Engine " + engine + " is older than 23.0")
+                : Optional.empty();
+    }
+
+    /// Why the node cannot build with BuildKit.
     public Optional<String> findObstacle() {
-        if (isOlder(engine, 23, 0)) {
-            return Optional.of("Docker Engine " + engine + " is older than 23.0");
-        }
+        return findEngineObstacle(engine).or(this::findBuildxObstacle);
+    }
+
+    private Optional<String> findBuildxObstacle() {
         if (buildx.isEmpty()) {
             return Optional.of("buildx is not installed");
         }

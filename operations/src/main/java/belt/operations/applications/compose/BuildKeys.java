@@ -3,15 +3,18 @@ package belt.operations.applications.compose;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
+import belt.model.image.BuildRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// `build`, and the keys of a service that bear on it. A service is built if it names no image, or says `pull_policy: build`. Any other
-/// runs its image as with `docker stack deploy`, whatever stands below `build`.
+/// `build`, and the keys of a service that bear on it. Mistakes below `build` count only if the service is built.
 final class BuildKeys {
     static final String KEY = "build";
 
@@ -35,16 +38,11 @@ final class BuildKeys {
                     "provenance",
                     "sbom",
                     "shm_size",
-                    "tags",
                     "ulimits");
-    private static final List<String> REFUSED =
-            List.of(
-                    "additional_contexts",
-                    "entitlements",
-                    "extra_hosts",
-                    "privileged",
-                    "secrets",
-                    "ssh");
+    private static final List<String> REFUSED = List.of("entitlements", "privileged", "ssh");
+
+    static final String IMAGE_PREFIX = "docker-image://";
+    static final String SERVICE_PREFIX = "service:";
 
     private BuildKeys() {}
 
@@ -73,6 +71,10 @@ final class BuildKeys {
         keys.put("labels", Shape.LABELS);
         keys.put("network", Shape.oneOf("default", "host", "none"));
         keys.put("platforms", Shape.TEXTS);
+        keys.put("tags", Shape.TEXTS);
+        keys.put("extra_hosts", ServiceKeys::hosts);
+        keys.put("additional_contexts", part -> additionalContexts(project, part));
+        keys.put("secrets", BuildKeys::secrets);
         List.of("dockerfile", "dockerfile_inline", "target")
                 .forEach(key -> keys.put(key, Shape.TEXT));
         List.of("no_cache", "pull").forEach(key -> keys.put(key, Shape.FLAG));
@@ -81,6 +83,11 @@ final class BuildKeys {
                 keys.put(
                         key,
                         part -> {
+                            if (part.isList()
+                                    ? part.elements().isEmpty()
+                                    : !part.isMapping() && part.text().equals("false")) {
+                                return false;
+                            }
                             throw unsupported(part, "nodes build without " + key);
                         }));
         return Shape.keys(keys);
@@ -99,6 +106,57 @@ final class BuildKeys {
         return part.read(project::resolve).toString();
     }
 
+    private static Map<String, Object> additionalContexts(Project project, YamlNode part) {
+        Map<String, Object> contexts = Layer.copy(Shape.LABELS.read(part));
+        contexts.replaceAll((name, value) -> {
+            requireName(part, name);
+            String source = value.toString();
+            if (source.startsWith(IMAGE_PREFIX) || source.startsWith(SERVICE_PREFIX)) {
+                return source;
+            }
+            if (source.matches("|[a-z-]+://.*|git@.*|(?s:.*\\x00.*)")) {
+                throw unsupported(
+                        part,
+                        "the context "
+                                + name
+                                + " must be a directory, docker-image://IMAGE or service:NAME");
+            }
+            return project.resolve(source).toString();
+        });
+        return contexts;
+    }
+
+    /// Compose ignores a build secret's owner and mode, too.
+    private static List<Object> secrets(YamlNode part) {
+        var secrets = new ArrayList<Object>();
+        for (YamlNode secret : part.elements()) {
+            Map<String, YamlNode> keys =
+                    secret.isMapping()
+                            ? secret.entriesBesides(
+                                    "x-", List.of("source", "target", "uid", "gid", "mode"))
+                            : Map.of("source", secret);
+            YamlNode source = secret.require(keys, "source");
+            secrets.add(
+                    new TreeMap<>(
+                            Map.of(
+                                    "source",
+                                    source.text(),
+                                    "target",
+                                    requireName(
+                                            secret, keys.getOrDefault("target", source).text()))));
+        }
+        return secrets;
+    }
+
+    private static String requireName(YamlNode part, String name) {
+        if (!BuildRequest.isName(name)) {
+            throw part.bad(
+                    YamlProblem.BAD_VALUE,
+                    "'" + name + "' is not a valid name: use letters, digits and . _ - / :");
+        }
+        return name;
+    }
+
     /// One without a value gets the operator's own; without that the Dockerfile's default counts.
     private static Map<String, Object> arguments(Project project, YamlNode part) {
         var arguments = new TreeMap<String, Object>();
@@ -110,22 +168,16 @@ final class BuildKeys {
         return arguments;
     }
 
-    /// Once all files are merged: leaves `build` only in a service that is built, with its context and its platforms.
+    /// The merged `build` of a service, with its context and its platforms.
     ///
-    /// @param service is changed
-    static void settle(Map<String, Object> service, Findings findings) {
-        boolean asked =
-                Objects.toString(service.get("image"), "").isEmpty()
-                        || KEY.equals(service.get(POLICY));
-        if (!asked || !service.containsKey(KEY)) {
-            ignore(service, findings);
-            return;
+    /// @throws BeltException.InvalidInput with its first mistake
+    static JsonObject complete(JsonObject service, Findings findings) {
+        Map<String, Object> build = Layer.copy(service.members().get(KEY));
+        if (build.get(MISTAKE) instanceof BeltException mistake) {
+            throw mistake;
         }
-        Map<String, Object> build = Layer.copy(service.get(KEY));
-        service.remove(POLICY);
-        Object platform = service.remove(PLATFORM);
-        if (platform != null) {
-            build.put("platforms", List.of(platform));
+        if (service.has(PLATFORM)) {
+            build.put("platforms", List.of(service.text(PLATFORM)));
         }
         Object folder = build.remove(FOLDER);
         if (folder != null) {
@@ -134,7 +186,30 @@ final class BuildKeys {
         IGNORED.stream()
                 .filter(key -> build.remove(key) != null)
                 .forEach(key -> findings.ignored().add(KEY + "." + key));
-        service.put(KEY, build);
+        return JsonObject.of(build);
+    }
+
+    /// Whether a service runs the result of its `build`. With an `image` as well, `docker stack deploy` pulls that. Compose builds it, but
+    /// also runs projects that are distributed without their sources.
+    static boolean isBuilt(JsonObject service, Tool tool) {
+        if (!service.has(KEY)) {
+            return false;
+        }
+        if (service.text("image").isEmpty() || service.text(POLICY).equals(KEY)) {
+            return true;
+        }
+        JsonObject build = service.object(KEY);
+        Path context = Path.of(build.text(build.has(CONTEXT) ? CONTEXT : FOLDER));
+        return tool == Tool.COMPOSE
+                && !service.text(POLICY).equals("always")
+                && (build.has(MISTAKE)
+                        || build.has("dockerfile_inline")
+                        || Files.exists(dockerfile(context, build)));
+    }
+
+    static Path dockerfile(Path context, JsonObject build) {
+        return context.resolve(
+                build.text("dockerfile").isEmpty() ? "Dockerfile" : build.text("dockerfile"));
     }
 
     /// For a service that is not built.
@@ -142,12 +217,5 @@ final class BuildKeys {
         PENDING.stream()
                 .filter(key -> service.remove(key) != null)
                 .forEach(findings.ignored()::add);
-    }
-
-    /// @throws BeltException.InvalidInput with the mistake below `build` of a service that is deployed
-    static void check(JsonObject service) {
-        if (service.find(KEY, MISTAKE) instanceof BeltException mistake) {
-            throw mistake;
-        }
     }
 }

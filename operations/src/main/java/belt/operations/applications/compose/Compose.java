@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.operations.applications.image.BuildDefinition;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,16 +18,44 @@ import java.util.function.Function;
 /// @param tool the tool whose behaviour the application gets
 /// @param directory the project directory, to which the files' paths were relative
 /// @param variables looks up a variable in the operator's environment and then in `.env`
+/// @param builds by service
 public record Compose(
         JsonObject content,
         Map<String, String> places,
         List<String> notices,
         Tool tool,
         Path directory,
-        Function<String, Optional<String>> variables) {
+        Function<String, Optional<String>> variables,
+        Map<String, BuildDefinition> builds) {
     public Compose {
         places = Map.copyOf(places);
         notices = List.copyOf(notices);
+        builds = Map.copyOf(builds);
+    }
+
+    /// Without builds.
+    public Compose(
+            JsonObject content,
+            Map<String, String> places,
+            List<String> notices,
+            Tool tool,
+            Path directory,
+            Function<String, Optional<String>> variables) {
+        this(content, places, notices, tool, directory, variables, Map.of());
+    }
+
+    Compose withBuilds(Map<String, BuildDefinition> other) {
+        return new Compose(content, places, notices, tool, directory, variables, other);
+    }
+
+    /// Whether only builds use a secret, so that the cluster must not store it.
+    boolean isBuildSecret(String name) {
+        return builds.values().stream()
+                        .flatMap(build -> build.secrets().values().stream())
+                        .anyMatch(secret -> secret.name().equals(name))
+                && section("services").values().stream()
+                        .flatMap(service -> service.objects("secrets").stream())
+                        .noneMatch(secret -> secret.text("source").equals(name));
     }
 
     /// The name that the files give the application; empty if they give none.
@@ -65,6 +94,6 @@ public record Compose(
     }
 
     Compose withNotices(List<String> others) {
-        return new Compose(content, places, others, tool, directory, variables);
+        return new Compose(content, places, others, tool, directory, variables, builds);
     }
 }

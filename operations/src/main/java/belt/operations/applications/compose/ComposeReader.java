@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
 import belt.core.yaml.YamlProblem;
+import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
 import belt.operations.workspace.invocation.Environment;
@@ -135,6 +136,7 @@ public final class ComposeReader {
                 .removeIf(each ->
                         LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
         List<String> left = withoutProfiles(project.variables(), services);
+        Map<String, BuildDefinition> builds = new BuildReader(project, compose).read(services);
         var unawaited = new ArrayList<String>();
         services.forEach((name, service) -> ImpliedJob.ifScheduled(compose.place(name), service));
         DependsOn.settle(services, unawaited);
@@ -159,7 +161,7 @@ public final class ComposeReader {
         notices.addAll(unawaited);
         open(services, notices);
         say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
-        return compose.withNotices(notices);
+        return compose.withNotices(notices).withBuilds(builds);
     }
 
     private static void say(List<String> notices, String what, Collection<String> names) {

@@ -6,7 +6,7 @@ import belt.model.ContainerSpec;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
-import belt.operations.applications.stack.ImageName;
+import belt.model.image.ImageName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -7,9 +7,10 @@ import belt.model.NetworkSpec;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import belt.operations.applications.image.BuildSource;
+import belt.operations.applications.image.ProjectBuilds;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
-import belt.operations.applications.stack.ServiceBuild;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
@@ -24,6 +25,7 @@ import java.util.Set;
 public final class ProjectConverter {
     private final Compose compose;
     private final Namespace names;
+    private final ProjectBuilds sources;
     private final Map<String, ServiceSpec> services = new LinkedHashMap<>();
     private final Map<String, NetworkSpec> networks = new LinkedHashMap<>();
     private final Map<ObjectName, FileSpec> files = new LinkedHashMap<>();
@@ -36,6 +38,7 @@ public final class ProjectConverter {
     private ProjectConverter(String stack, Compose compose) {
         this.compose = compose;
         this.names = new Namespace(stack, compose);
+        this.sources = new ProjectBuilds(stack, compose.builds());
     }
 
     /// Reads secrets, configs and build contexts.
@@ -78,6 +81,9 @@ public final class ProjectConverter {
     }
 
     private void addFile(FileConverter converter, String key, JsonObject file) {
+        if (converter.kind() == FileKind.SECRET && compose.isBuildSecret(key)) {
+            return;
+        }
         var name = ObjectName.file(converter.kind(), names.name(converter.section(), key));
         places.put(
                 name,
@@ -91,10 +97,8 @@ public final class ProjectConverter {
 
     private void addService(String key, JsonObject service) {
         String name = names.scoped(key);
-        if (service.has(BuildKeys.KEY)) {
-            var source =
-                    BuildSource.of(
-                            name, compose.place(key + "/build"), service.object(BuildKeys.KEY));
+        BuildSource source = sources.find(key, service.text("image")).orElse(null);
+        if (source != null) {
             builds.put(
                     name,
                     new ServiceBuild(source, service.texts("deploy", "placement", "constraints")));

@@ -13,7 +13,7 @@ final class References {
     /// @param unset variables that the files use and that are not set
     /// @throws BeltException.InvalidInput naming the place of the use, and the nearest name that is defined
     static void check(Compose compose, String name, JsonObject service, Set<String> unset) {
-        BuildKeys.check(service);
+
         if (service.text("image").isEmpty() && !service.has(BuildKeys.KEY)) {
             throw ServiceReader.withoutImage(compose.place(name), name, unset);
         }

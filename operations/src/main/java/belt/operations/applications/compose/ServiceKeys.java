@@ -344,7 +344,7 @@ final class ServiceKeys {
     }
 
     /// `name:address` each; an IPv6 address may be in brackets.
-    private static Object hosts(YamlNode part) {
+    static Object hosts(YamlNode part) {
         var hosts = new ArrayList<Object>();
         if (part.isMapping()) {
             new TreeMap<>(part.entries(List.of()))

@@ -40,7 +40,7 @@ record ServiceMeaning(Project project) {
             project.findings().unlikeStack().add("oom_score_adj");
         }
         MemoryMounts.move(service, project.findings());
-        BuildKeys.settle(service, project.findings());
+
         return service;
     }
 

@@ -1,7 +1,7 @@
 package belt.operations.applications.image;
 
 import belt.core.Sha256;
-import belt.core.tar.TarOutput;
+import belt.model.image.ContextEntry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,122 +9,150 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// A build's context: the files of a folder that are not ignored, and its Dockerfile. belt's own folder is never part of it, as it holds
-/// the cluster's keys.
+/// The files of a build context, with their digests. It never includes a build secret, or belt's own directory with the cluster's keys.
 final class BuildFolder {
-    private static final String IGNORE = ".dockerignore";
     private static final String OWN_FOLDER = ".belt";
 
-    /// The name in the archive of a Dockerfile that is none of its files.
-    private static final String ADDED = ".belt-dockerfile";
-
-    private final Path root;
-    private final String dockerfile;
-    private final String instructions;
-    private final DockerIgnore ignore;
-
-    /// Files that the engine needs, by name. It removes them again as the added `.dockerignore` says.
-    private final Map<String, String> added = new TreeMap<>();
-
-    /// @param file the Dockerfile; need not be in the folder
-    /// @param inline its text instead; empty if there is none
-    BuildFolder(Path folder, Path file, String inline) throws IOException {
-        this.root = folder.toRealPath();
-        Path special = file.resolveSibling(file.getFileName() + IGNORE);
-        Path ignoreFile =
-                inline.isEmpty() && Files.exists(special) ? special : root.resolve(IGNORE);
-        String rules = Files.exists(ignoreFile) ? text(ignoreFile) : "";
-        this.ignore = DockerIgnore.parse(ignoreFile, rules);
-        Path real = inline.isEmpty() ? file.toRealPath() : root;
-        String name = root.relativize(real).toString();
-        this.instructions = inline.isEmpty() ? text(real) : inline;
-        if (inline.isEmpty()
-                && real.startsWith(root)
-                && !ignore.excludes(name)
-                && !ignoreFile.equals(special)) {
-            this.dockerfile = name;
-            return;
-        }
-        this.dockerfile = ADDED;
-        added.put(ADDED, instructions);
-        boolean wanted = Files.exists(root.resolve(IGNORE)) && !ignore.excludes(IGNORE);
-        added.put(IGNORE, rules + "\n" + ADDED + "\n" + (wanted ? "" : IGNORE + "\n"));
-    }
-
-    private static String text(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    }
-
-    /// Its name in the archive.
-    String dockerfile() {
-        return dockerfile;
-    }
-
-    /// The Dockerfile's text.
-    String instructions() {
-        return instructions;
-    }
-
-    /// Writes the archive, all but its end.
+    /// What determines the content, so that services with the same context read it once.
     ///
-    /// @return a digest of names, rights and contents; as for the engine's cache, times do not count
-    String write(TarOutput tar) throws IOException {
-        MessageDigest digest = Sha256.algorithm();
-        for (Map.Entry<String, String> file : added.entrySet()) {
-            note(digest, "added", file.getKey(), file.getValue());
-            tar.file(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
-        }
-        write(root, tar, digest);
-        return HexFormat.of().formatHex(digest.digest());
+    /// @param root a real path
+    /// @param added texts that count in the digest in place of the files with these names
+    record Selection(Path root, Path ignoreFile, Map<String, String> added) {}
+
+    private final Selection selection;
+    private final DockerIgnore ignore;
+    private final Set<Path> secrets;
+    private final List<ContextEntry> entries = new ArrayList<>();
+    private final List<Path> omittedSecrets = new ArrayList<>();
+    private final byte[] buffer = new byte[64 << 10];
+    private final String digest;
+
+    /// Reads all files.
+    ///
+    /// @param secrets real paths
+    BuildFolder(Selection selection, Set<Path> secrets) throws IOException {
+        this.selection = selection;
+        this.secrets = secrets;
+        this.ignore =
+                DockerIgnore.parse(selection.ignoreFile(), BuildFile.rules(selection.ignoreFile()));
+        MessageDigest whole = Sha256.algorithm();
+        selection.added().forEach((name, text) -> note(whole, "added", name, text));
+        scan(selection.root(), whole);
+        this.digest = HexFormat.of().formatHex(whole.digest());
     }
 
-    private void write(Path folder, TarOutput tar, MessageDigest digest) throws IOException {
+    Path root() {
+        return selection.root();
+    }
+
+    /// In depth-first order.
+    List<ContextEntry> entries() {
+        return Collections.unmodifiableList(entries);
+    }
+
+    /// The secrets that the ignore rules would have included.
+    List<Path> omittedSecrets() {
+        return List.copyOf(omittedSecrets);
+    }
+
+    /// Covers names, permissions and contents, but not times. Changing how it is computed rebuilds every deployed image.
+    String digest() {
+        return digest;
+    }
+
+    /// The link on the way to a path whose target is outside the context, where the builder cannot follow it.
+    Optional<ContextEntry> findEscapingLink(String path) {
+        String wanted = path.replaceFirst("^(\\.?/)+", "") + "/";
+        return entries.stream()
+                .filter(entry ->
+                        entry.kind() == ContextEntry.Kind.LINK
+                                && wanted.startsWith(entry.path() + "/"))
+                .filter(link ->
+                        link.content().startsWith("/")
+                                || Path.of(link.path())
+                                        .resolveSibling(link.content())
+                                        .normalize()
+                                        .startsWith(".."))
+                .findFirst();
+    }
+
+    private void scan(Path directory, MessageDigest whole) throws IOException {
         List<Path> paths;
-        try (Stream<Path> listed = Files.list(folder)) {
+        try (Stream<Path> listed = Files.list(directory)) {
             paths = listed.filter(each -> !each.endsWith(OWN_FOLDER)).sorted().toList();
         }
         for (Path path : paths) {
-            String name = root.relativize(path).toString();
-            boolean excluded = ignore.excludes(name);
-            if (!excluded && !added.containsKey(name)) {
-                entry(path, name, tar, digest);
+            String name = root().relativize(path).toString();
+            boolean isDirectory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+            if (ignore.excludes(name)) {
+                if (isDirectory && ignore.mayIncludeBelow(name)) {
+                    scanExcluded(path, name, whole);
+                }
+            } else if (secrets.contains(path)) {
+                omittedSecrets.add(path);
+            } else {
+                add(path, name, selection.added().containsKey(name) ? Sha256.algorithm() : whole);
+                if (isDirectory) {
+                    scan(path, whole);
+                }
             }
-            if ((!excluded || ignore.mayIncludeBelow(name))
-                    && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                write(path, tar, digest);
-            }
+        }
+    }
+
+    /// An excluded directory is needed only as the parent of exceptions.
+    private void scanExcluded(Path directory, String name, MessageDigest whole) throws IOException {
+        add(directory, name, Sha256.algorithm());
+        int count = entries.size();
+        scan(directory, whole);
+        if (entries.size() == count) {
+            entries.removeLast();
         }
     }
 
     /// Sockets, pipes and devices are left out.
-    private static void entry(Path path, String name, TarOutput tar, MessageDigest digest)
-            throws IOException {
+    private void add(Path path, String name, MessageDigest whole) throws IOException {
         PosixFileAttributes file =
                 Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-        Instant changed = file.lastModifiedTime().toInstant();
+        Instant modified = file.lastModifiedTime().toInstant();
         int mode =
                 (Integer) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & 07777;
         if (file.isSymbolicLink()) {
             String target = Files.readSymbolicLink(path).toString();
-            note(digest, "link", name, target);
-            tar.link(name, target, changed);
+            note(whole, "link", name, target);
+            entries.add(new ContextEntry(ContextEntry.Kind.LINK, name, mode, modified, 0, target));
         } else if (file.isDirectory()) {
-            note(digest, "folder", name, Integer.toString(mode));
-            tar.folder(name, mode, changed);
+            note(whole, "folder", name, Integer.toString(mode));
+            entries.add(new ContextEntry(ContextEntry.Kind.DIRECTORY, name, mode, modified, 0, ""));
         } else if (file.isRegularFile()) {
-            note(digest, "file", name, mode + " " + file.size());
-            try (InputStream content = new DigestInputStream(Files.newInputStream(path), digest)) {
-                tar.file(name, mode, changed, file.size(), content);
+            note(whole, "file", name, mode + " " + file.size());
+            MessageDigest own = Sha256.algorithm();
+            long size = 0;
+            try (InputStream in = Files.newInputStream(path)) {
+                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                    own.update(buffer, 0, count);
+                    whole.update(buffer, 0, count);
+                    size += count;
+                }
             }
+            entries.add(
+                    new ContextEntry(
+                            ContextEntry.Kind.FILE,
+                            name,
+                            mode,
+                            modified,
+                            size,
+                            HexFormat.of().formatHex(own.digest())));
         }
     }
 

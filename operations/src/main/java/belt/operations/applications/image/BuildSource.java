@@ -1,80 +1,56 @@
 package belt.operations.applications.image;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
-import belt.core.FileFailure;
 import belt.core.Sha256;
 import belt.core.json.Json;
-import belt.core.tar.TarOutput;
 import belt.model.image.ClusterImage;
-import java.io.FilterOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Path;
+import belt.model.image.Dockerfile;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// What an image is built from. The tag of its name is a digest of all that, so the name says whether it was built before.
+/// Everything that an image is built from. The tag of its name is a digest of all that, so the name says whether it was built before.
 public final class BuildSource {
-
-    private final String place;
+    private final BuildDefinition definition;
+    private final BuildFile file;
     private final BuildFolder folder;
-    private final String content;
-    private final Map<String, String> options;
-    private final List<String> architectures;
-    private final List<String> bases;
+    private final Map<String, BuildFolder> directories;
+    private final Map<String, BuildSource> siblings;
     private final ClusterImage image;
 
-    private BuildSource(String service, String place, JsonObject build) throws IOException {
-        Path context = Path.of(build.text("context"));
-        this.place = place;
-        this.folder =
-                new BuildFolder(
-                        context,
-                        context.resolve(
-                                build.has("dockerfile") ? build.text("dockerfile") : "Dockerfile"),
-                        build.text("dockerfile_inline"));
-        this.content = folder.write(new TarOutput(OutputStream.nullOutputStream()));
-        this.bases = BaseImages.of(folder.instructions(), build.textMap("args"));
-        this.options = options(build, folder.dockerfile(), bases);
-        this.architectures =
-                build.texts("platforms").stream()
-                        .map(each ->
-                                Builders.architecture(
-                                        each.replaceFirst("^linux/", "").replaceFirst("/.*", "")))
-                        .toList();
-        String key = Sha256.ofText(Json.compact(List.of(content, options, architectures)));
+    /// @param service its name in the cluster
+    /// @param directories the additional contexts with files, by name
+    /// @param siblings the builds of other services, by the names that the Dockerfile uses for them
+    BuildSource(
+            String service,
+            BuildDefinition definition,
+            BuildFile file,
+            BuildFolder folder,
+            Map<String, BuildFolder> directories,
+            Map<String, BuildSource> siblings) {
+        this.definition = definition;
+        this.file = file;
+        this.folder = folder;
+        this.directories = new TreeMap<>(directories);
+        this.siblings = new TreeMap<>(siblings);
         this.image =
                 new ClusterImage(
-                        repository(service), key.substring(0, ClusterImage.BUILD_TAG_DIGITS), "");
+                        repository(service),
+                        tag(List.of(folder.digest(), settings(), architectures())),
+                        "");
     }
 
-    /// Reads all its files.
-    ///
-    /// @param service its name in the cluster
-    /// @param place where the build stands in its file
-    /// @param build the long form of a compose file
-    /// @throws BeltException.InvalidInput if a file cannot be read
-    public static BuildSource of(String service, String place, JsonObject build) {
-        try {
-            return new BuildSource(service, place, build);
-        } catch (IOException e) {
-            throw unreadable(place, e);
-        }
-    }
-
-    private static BeltException unreadable(String place, IOException e) {
-        String file =
-                e instanceof FileSystemException known ? known.getFile() : "the build's context";
-        return new BeltException.InvalidInput(
-                ImageProblem.SOURCE,
-                place + ": " + file + " cannot be read: " + FileFailure.reason(e),
-                e);
+    /// The same build for another service.
+    BuildSource forService(String service) {
+        return new BuildSource(service, definition, file, folder, directories, siblings);
     }
 
     /// Images have stricter names than services.
@@ -86,82 +62,179 @@ public final class BuildSource {
         return name.isEmpty() ? "image" : name;
     }
 
-    private static Map<String, String> options(
-            JsonObject build, String dockerfile, List<String> bases) {
-        var options = new TreeMap<String, String>();
-        options.put("dockerfile", dockerfile);
-        options.put("target", build.text("target"));
-        options.put("networkmode", build.text("network"));
-        options.put("buildargs", Json.compact(new TreeMap<>(build.textMap("args"))));
-        options.put("labels", Json.compact(new TreeMap<>(build.textMap("labels"))));
-        options.put("nocache", build.flag("no_cache") ? "1" : "");
-        options.put("pull", build.flag("pull") ? "1" : "");
-        options.put(
-                ClusterImage.BASES,
-                bases.stream()
-                        .filter(base -> ClusterImage.find(base).isPresent())
-                        .collect(Collectors.joining(",")));
-        options.values().removeIf(String::isEmpty);
-        return options;
+    private static String tag(List<?> inputs) {
+        return Sha256.ofText(Json.compact(inputs)).substring(0, ClusterImage.BUILD_TAG_DIGITS);
     }
 
-    /// Not pinned.
+    /// Unused settings are left out, so that images built by earlier versions keep their names. The values of secrets never count.
+    private Map<String, String> settings() {
+        var settings = new TreeMap<>(definition.options().parameters(file.pathInContext()));
+        settings.put(
+                ClusterImage.BASES,
+                file.dockerfile().images(definition.options().args()).stream()
+                        .filter(base -> ClusterImage.find(base).isPresent())
+                        .collect(Collectors.joining(",")));
+        contextImages().forEach((name, reference) -> settings.put("context:" + name, reference));
+        directories.forEach(
+                (name, directory) -> settings.put("context:" + name, directory.digest()));
+        siblings.forEach((name, sibling) -> settings.put("context:" + name, sibling.image.tag()));
+        settings.put("secrets", String.join(",", new TreeSet<>(definition.secrets().keySet())));
+        settings.put("extrahosts", String.join(",", definition.extraHosts()));
+        // Earlier versions may have built these files wrongly, so their images must not be reused.
+        if (!file.dockerfile().buildKitFeatures().isEmpty()
+                || !file.dockerfile().platformArguments().isEmpty()) {
+            settings.put("version", "2");
+        }
+        settings.values().removeIf(String::isEmpty);
+        return settings;
+    }
+
+    /// The name that follows from the project's files alone. Not pinned.
     public ClusterImage image() {
         return image;
     }
 
-    /// The images that it builds on or copies from.
+    /// The name under which the cluster keeps the result. It also covers base images that the cluster keeps, so a new push causes a build.
+    ///
+    /// @param digests those of the cluster's images, by name
+    ClusterImage storedImage(UnaryOperator<String> digests) {
+        List<String> current = clusterBases().stream().map(digests).toList();
+        return current.isEmpty()
+                ? image
+                : new ClusterImage(image.repository(), tag(List.of(image.tag(), current)), "");
+    }
+
+    /// The names of the cluster's images that it uses without a digest.
+    List<String> clusterBases() {
+        return bases().stream()
+                .flatMap(base -> ClusterImage.find(base).stream())
+                .filter(base -> base.digest().isEmpty())
+                .map(ClusterImage::name)
+                .toList();
+    }
+
+    /// The images that it needs and that the project does not build, including those of the builds that it depends on.
     public List<String> bases() {
-        return bases;
+        return Stream.of(
+                        externalImages().values().stream(),
+                        file.dockerfile().findFrontend().stream(),
+                        siblings.values().stream().flatMap(sibling -> sibling.bases().stream()))
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
+    }
+
+    /// The images that any stage uses and that the project does not build, by their names in the Dockerfile. The classic builder also runs
+    /// stages that the target does not need.
+    Map<String, String> externalImages() {
+        var images = new TreeMap<>(contextImages());
+        file.dockerfile().images(definition.options().args()).stream()
+                .filter(name ->
+                        !siblings.containsKey(name) && definition.findContext(name).isEmpty())
+                .forEach(name -> images.put(name, name));
+        return images;
+    }
+
+    /// This build, preceded by those that it depends on.
+    ///
+    /// @param needed a build that is not needed is left out with its dependencies
+    public List<BuildSource> inBuildOrder(Predicate<BuildSource> needed) {
+        return needed.test(this)
+                ? Stream.concat(
+                                siblings.values().stream()
+                                        .flatMap(sibling -> sibling.inBuildOrder(needed).stream()),
+                                Stream.of(this))
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
+    /// The additional contexts that are images, sorted by name.
+    Map<String, String> contextImages() {
+        var images = new TreeMap<String, String>();
+        definition
+                .contexts()
+                .forEach((name, context) -> {
+                    if (context instanceof BuildDefinition.Context.Image(String reference)
+                            && !siblings.containsKey(name)) {
+                        images.put(name, reference);
+                    }
+                });
+        return images;
+    }
+
+    /// Why the classic builder cannot build it, each reason with its file and line; empty if it can.
+    public List<String> buildKitReasons() {
+        var reasons = new ArrayList<String>();
+        if (!definition.contexts().isEmpty()) {
+            reasons.add(definition.place() + ": additional_contexts");
+        }
+        if (!definition.extraHosts().isEmpty()) {
+            reasons.add(definition.place() + ": extra_hosts");
+        }
+        file.dockerfile()
+                .buildKitFeatures()
+                .forEach(each -> reasons.add(file.describe(each.line(), each.text())));
+        return reasons;
+    }
+
+    /// Warns about files that the build will not see.
+    ///
+    /// @throws BeltException.InvalidInput if a secret cannot be read
+    public void checkFiles(Reporter out) {
+        definition.readSecrets();
+        notices().forEach(out::warnOnce);
+    }
+
+    /// Files that exist on this machine, but that the builder does not see.
+    List<String> notices() {
+        var notices = new ArrayList<String>();
+        for (Dockerfile.Occurrence path : file.dockerfile().copiedPaths()) {
+            folder.findEscapingLink(path.text())
+                    .ifPresent(link ->
+                            notices.add(
+                                    file.describe(
+                                            path.line(),
+                                            folder.root().resolve(link.path())
+                                                    + " is a link to "
+                                                    + link.content()
+                                                    + ", which is outside the build context")));
+        }
+        Stream.concat(Stream.of(folder), directories.values().stream())
+                .flatMap(each -> each.omittedSecrets().stream())
+                .forEach(secret ->
+                        notices.add(
+                                secret
+                                        + " is a build secret, and is left out of the build context"));
+        return notices;
     }
 
     /// Those that the file allows, as images name them; empty for any.
     List<String> architectures() {
-        return architectures;
+        return definition.platforms().stream()
+                .map(each ->
+                        ClusterImage.architecture(
+                                each.replaceFirst("^linux/", "").replaceFirst("/.*", "")))
+                .toList();
     }
 
-    Map<String, String> options() {
-        return options;
+    BuildDefinition definition() {
+        return definition;
     }
 
-    /// Writes the context.
-    ///
-    /// @throws BeltException if a file cannot be read, or has changed since the name was computed
-    /// @throws IOException if the stream fails
-    void send(OutputStream out) throws IOException {
-        var tar = new TarOutput(new Sink(out));
-        try {
-            if (!folder.write(tar).equals(content)) {
-                throw new BeltException.Conflict(
-                                ImageProblem.SOURCE,
-                                place + ": files of the build changed while they were read")
-                        .withDetail(
-                                "run the command again; files that change all the time belong in .dockerignore");
-            }
-            tar.finish();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        } catch (IOException e) {
-            throw unreadable(place, e);
-        }
+    BuildFile file() {
+        return file;
     }
 
-    /// Keeps the stream's failures apart from those of the files.
-    private static final class Sink extends FilterOutputStream {
-        Sink(OutputStream out) {
-            super(out);
-        }
+    BuildFolder folder() {
+        return folder;
+    }
 
-        @Override
-        public void write(byte[] bytes, int offset, int length) {
-            try {
-                out.write(bytes, offset, length);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    Map<String, BuildFolder> directories() {
+        return directories;
+    }
 
-        @Override
-        public void flush() {}
+    Map<String, BuildSource> siblings() {
+        return siblings;
     }
 }

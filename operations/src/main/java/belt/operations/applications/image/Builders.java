@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
+import belt.model.image.ClusterImage;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.workspace.invocation.Risks;
 import java.util.Comparator;
@@ -18,17 +19,8 @@ public record Builders(List<NodeSummary> nodes) {
     /// The node label, with the value `true`, of nodes that build before all others.
     public static final String LABEL = "belt.builder";
 
-    /// The name that images have for a kernel's machine.
-    static String architecture(String machine) {
-        return switch (machine) {
-            case "x86_64" -> "amd64";
-            case "aarch64" -> "arm64";
-            default -> machine.startsWith("armv") ? "arm" : machine;
-        };
-    }
-
     private static String architecture(NodeSummary node) {
-        return architecture(node.description().platform().architecture());
+        return ClusterImage.architecture(node.description().platform().architecture());
     }
 
     /// The nodes that could get a container or lead, and know nothing of the cluster's own images.

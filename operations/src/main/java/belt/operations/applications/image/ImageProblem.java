@@ -9,6 +9,7 @@ public enum ImageProblem implements ProblemCode {
     NO_BUILDER(
             "image.no-builder",
             "Add a node of this architecture, or bring the image with belt image push"),
+    NEEDS_BUILDKIT("image.needs-buildkit", "Add a node with Docker Engine 23 or newer and buildx"),
     OLD_NODE("image.old-node", "Upgrade the nodes with belt upgrade"),
     NOT_STORED(
             "image.not-stored",

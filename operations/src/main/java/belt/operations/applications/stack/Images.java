@@ -9,6 +9,7 @@ import belt.core.Outcome;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;

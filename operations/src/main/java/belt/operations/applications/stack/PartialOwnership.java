@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.image.ImageName;
 import belt.model.scale.Autoscale;
 import belt.spec.ServiceField;
 import java.util.Set;

@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.image.ImageName;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Programs;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The logins that `docker login` stored: in docker's configuration, or with a program `docker-credential-…` named
 /// there.
@@ -56,7 +58,10 @@ public final class RegistryLogins {
     public static Map<String, Secret> of(Environment environment, StackSpec spec)
             throws InterruptedException {
         return of(environment)
-                .of(spec.images().stream().map(ImageName::tagged).collect(Collectors.toSet()));
+                .of(
+                        Stream.concat(spec.images().stream(), spec.baseImages())
+                                .map(ImageName::tagged)
+                                .collect(Collectors.toSet()));
     }
 
     /// The login for one image.

@@ -2,24 +2,19 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.client.image.ClusterImageSummary;
-import belt.core.BeltException;
 import belt.model.Platform;
-import belt.operations.applications.image.Builders;
-import belt.operations.applications.image.ImageDelivery;
-import belt.operations.applications.image.ImageProblem;
+import belt.model.ServiceSpec;
+import belt.model.image.ImageName;
+import belt.operations.applications.image.BuiltImages;
+import belt.operations.applications.image.ServiceBuild;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Builds the images of a stack. Each is named after its source, so one that the cluster has is not built again.
-public final class StackBuilds {
-    private final ImageDelivery delivery;
-
-    public StackBuilds(ImageDelivery delivery) {
-        this.delivery = delivery;
-    }
+/// Plans the builds of a stack. Each image is named after its source, so one that the cluster has is not built again.
+final class StackBuilds {
+    private StackBuilds() {}
 
     /// The stack with the digests of the built images that the cluster has. Changes nothing.
     static StackSpec resolve(ClusterClient manager, StackSpec stack, LiveStack live) {
@@ -27,18 +22,31 @@ public final class StackBuilds {
         if (builds.isEmpty()) {
             return stack;
         }
-        var builders = new Builders(manager.nodes().list());
-        List<ClusterImageSummary> images = list(manager, builders);
+        var images = new BuiltImages(manager);
         return stack.mapServices(spec ->
                 Optional.ofNullable(builds.get(spec.name()))
-                        .flatMap(build -> find(build, images, builders))
-                        .map(image ->
-                                image.applyTo(
-                                        spec,
-                                        live.service(spec.name())
-                                                .map(ServiceSummary::image)
-                                                .orElse("")))
+                        .flatMap(build -> resolve(spec, build, images, live.service(spec.name())))
                         .orElse(spec));
+    }
+
+    private static Optional<ServiceSpec> resolve(
+            ServiceSpec spec,
+            ServiceBuild build,
+            BuiltImages images,
+            Optional<ServiceSummary> current) {
+        if (images.lacksBase(build)) {
+            // Removing a base image does not affect a service whose sources are unchanged.
+            return current.filter(service ->
+                            build.image().equals(service.labels().get(StackSpec.IMAGE_LABEL)))
+                    .map(service ->
+                            PinnedImage.withImage(
+                                    spec,
+                                    service.image(),
+                                    service.spec().task().placement().platforms()));
+        }
+        return images.find(build)
+                .map(built ->
+                        pinned(built).applyTo(spec, current.map(ServiceSummary::image).orElse("")));
     }
 
     /// The steps for the images that {@link #resolve} has not found.
@@ -50,49 +58,10 @@ public final class StackBuilds {
                 .toList();
     }
 
-    /// Builds an image, unless it has been built since the plan was made.
-    PinnedImage build(ClusterClient manager, ServiceBuild build) throws InterruptedException {
-        var builders = new Builders(manager.nodes().list());
-        Optional<PinnedImage> existing = find(build, list(manager, builders), builders);
-        if (existing.isPresent()) {
-            return existing.get();
-        }
-        builders.requireCurrent();
-        delivery.build(
-                build.source(),
-                builders,
-                builders.architectures(build.source(), build.constraints()).getFirst());
-        return find(build, list(manager, builders), builders)
-                .orElseThrow(() ->
-                        new BeltException.Conflict(
-                                ImageProblem.UNKNOWN,
-                                "image "
-                                        + build.image()
-                                        + " was built, and no connected node has it now"));
-    }
-
-    private static List<ClusterImageSummary> list(ClusterClient manager, Builders builders) {
-        boolean leaderTooOld =
-                builders.nodes().stream()
-                        .anyMatch(node ->
-                                node.leader()
-                                        && !node.keepsImages()
-                                        && !node.engineVersion().isEmpty());
-        return leaderTooOld ? List.of() : manager.images().list();
-    }
-
-    private static Optional<PinnedImage> find(
-            ServiceBuild build, List<ClusterImageSummary> images, Builders builders) {
-        return images.reversed().stream()
-                .filter(image ->
-                        image.names().contains(build.image())
-                                && builders.architectures(build.source(), build.constraints())
-                                        .contains(image.architecture()))
-                .findFirst()
-                .map(image ->
-                        new PinnedImage(
-                                build.image(),
-                                image.digest(),
-                                List.of(new Platform(image.architecture(), "linux"))));
+    static PinnedImage pinned(BuiltImages.Built built) {
+        return new PinnedImage(
+                built.image().name(),
+                built.image().digest(),
+                List.of(new Platform(built.architecture(), "linux")));
     }
 }

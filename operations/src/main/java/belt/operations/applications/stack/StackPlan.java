@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.route.Route;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
@@ -201,5 +202,15 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
             }
         }
         return Optional.ofNullable(last);
+    }
+
+    /// The builds that it runs.
+    public List<ServiceBuild> builds() {
+        return steps.stream()
+                .flatMap(step ->
+                        step instanceof StackStep.BuildImage(ServiceBuild build)
+                                ? Stream.of(build)
+                                : Stream.empty())
+                .toList();
     }
 }

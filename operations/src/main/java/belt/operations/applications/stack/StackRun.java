@@ -6,6 +6,8 @@ import belt.core.Secret;
 import belt.core.StopRequest;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.image.ImageBuilds;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Convergence;
@@ -25,7 +27,7 @@ public final class StackRun {
     private final StopRequest stop;
     private final Convergence convergence;
     private final Images images;
-    private final StackBuilds builds;
+    private final ImageBuilds builds;
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
     /// The images whose digests were unknown when the plan was made, by name.
@@ -37,7 +39,7 @@ public final class StackRun {
             StopRequest stop,
             Convergence convergence,
             Images images,
-            StackBuilds builds) {
+            ImageBuilds builds) {
         this.apis = apis;
         this.out = out;
         this.stop = stop;
@@ -67,7 +69,7 @@ public final class StackRun {
     }
 
     void build(ServiceBuild build) throws InterruptedException {
-        pinned.put(build.image(), builds.build(manager(), build));
+        pinned.put(build.image(), StackBuilds.pinned(builds.build(build)));
     }
 
     void resolveImages(StackSpec stack) throws InterruptedException {

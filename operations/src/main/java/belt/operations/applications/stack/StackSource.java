@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.model.PortConfig;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import belt.core.Deadline;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.relocation.VolumeGroup;
@@ -60,7 +61,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record BuildImage(ServiceBuild build) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("image", build.image(), "built on a node");
+            return PlannedChange.create("image", build.image(), build.describe());
         }
 
         @Override

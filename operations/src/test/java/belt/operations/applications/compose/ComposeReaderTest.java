@@ -296,6 +296,17 @@ class ComposeReaderTest {
     }
 
     @Test
+    void composeBuildsAServiceWithAnImageIfItsSourcesAreThere() throws IOException {
+        Files.writeString(folder.resolve("Dockerfile"), "FROM scratch");
+        JsonObject service =
+                JsonObject.empty().put("a", "image").put(folder.toString(), "build", "context");
+        assertThat(BuildKeys.isBuilt(service, Tool.STACK)).isFalse();
+        assertThat(BuildKeys.isBuilt(service, Tool.COMPOSE)).isTrue();
+        assertThat(BuildKeys.isBuilt(service.put("absent", "build", "dockerfile"), Tool.COMPOSE))
+                .isFalse();
+    }
+
+    @Test
     void aBuildIsMergedAndGetsArgumentsFromTheEnvironment() {
         Compose compose =
                 read(

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.core.tar.TarInput;
 import belt.model.image.ClusterImage;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.SilentEnvironment;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,17 +36,30 @@ class BuildSourceTest {
         return Files.writeString(file, text);
     }
 
-    private JsonObject build() {
-        return JsonObject.empty().put(folder.resolve("app").toString(), "context");
+    private ProjectBuilds project(String text) throws IOException {
+        write("a.yaml", text);
+        return new ProjectBuilds(
+                "Shop",
+                ComposeReader.read(
+                                List.of("a.yaml"),
+                                folder,
+                                SilentEnvironment.of(folder, Map.of(), ""))
+                        .builds());
     }
 
-    private static BuildSource source(JsonObject build) {
-        return BuildSource.of("Shop_web", "a.yaml:3:5", build);
+    /// @param keys of `build`, besides the context
+    private BuildSource source(String keys) throws IOException {
+        return project(
+                        "services: {web: {build: {context: app, "
+                                + keys
+                                + "}}}\nsecrets: {token: {file: app/token}}")
+                .find("web", "")
+                .orElseThrow();
     }
 
     private static Map<String, String> sent(BuildSource source) throws IOException {
         var out = new ByteArrayOutputStream();
-        source.send(out);
+        BuildUpload.forClassic(source, Map.of(), Map.of(), "x86_64").writeArchive(out);
         var tar = new TarInput(new ByteArrayInputStream(out.toByteArray()));
         var files = new HashMap<String, String>();
         for (Optional<String> name = tar.nextFile(); name.isPresent(); name = tar.nextFile()) {
@@ -103,7 +117,7 @@ class BuildSourceTest {
                         "vendor/keep/b")) {
             write("app/" + name, "x");
         }
-        assertThat(sent(source(build())))
+        assertThat(sent(source("")))
                 .containsOnlyKeys("Dockerfile", ".dockerignore", "main", "vendor/keep/a.js");
     }
 
@@ -113,11 +127,11 @@ class BuildSourceTest {
         write("Other", "FROM other");
         Map.of(
                         "FROM scratch",
-                        build(),
+                        "",
                         "FROM other",
-                        build().put("../Other", "dockerfile"),
+                        "dockerfile: ../Other",
                         "FROM inline",
-                        build().put("FROM inline", "dockerfile_inline"))
+                        "dockerfile_inline: FROM inline")
                 .forEach((text, build) ->
                         assertThatCode(() ->
                                         assertThat(sent(source(build)))
@@ -133,68 +147,75 @@ class BuildSourceTest {
     @Test
     void theNameFollowsContentRightsAndOptionsButNotTimes() throws IOException {
         Path file = write("app/main", "1");
-        ClusterImage first = source(build()).image();
+        ClusterImage first = source("").image();
         assertThat(first.name()).matches("belt.internal/shop_web:[0-9a-f]{16}");
         Files.setLastModifiedTime(file, FileTime.fromMillis(1000));
-        assertThat(source(build()).image()).isEqualTo(first);
+        assertThat(source("").image()).isEqualTo(first);
         var names = new ArrayList<>(List.of(first));
-        names.add(source(build().put("1", "args", "A")).image());
-        names.add(source(build().put("web", "target")).image());
-        names.add(source(build().put(List.of("linux/arm64"), "platforms")).image());
+        names.add(source("args: [A=1]").image());
+        names.add(source("target: web").image());
+        names.add(source("platforms: [linux/arm64]").image());
         write("app/main", "2");
-        names.add(source(build()).image());
+        names.add(source("").image());
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-        names.add(source(build()).image());
+        names.add(source("").image());
         Files.move(file, file.resolveSibling("moved"));
-        names.add(source(build()).image());
+        names.add(source("").image());
         assertThat(names).doesNotHaveDuplicates();
     }
 
     @Test
     void whatChangesAfterItWasNamedIsNotSentUnderThatName() throws IOException {
-        BuildSource source = source(build());
-        write("app/late", "1");
-        assertThatThrownBy(() -> sent(source)).hasMessageContaining("changed while they were read");
+        BuildSource source = source("");
+        write("app/Dockerfile", "FROM another");
+        assertThatThrownBy(() -> sent(source)).hasMessageContaining("app/Dockerfile changed after");
     }
 
     @Test
     void mistakesNameTheirPlace() throws IOException {
-        assertThatThrownBy(() -> source(build().put("Missing", "dockerfile")))
+        assertThatThrownBy(() -> source("dockerfile: Missing"))
                 .hasMessageStartingWith(
-                        "a.yaml:3:5: " + folder.resolve("app/Missing") + " cannot be read");
+                        "a.yaml:1:25: " + folder.resolve("app/Missing") + " cannot be read");
         write("app/.dockerignore", "a\n[b");
-        assertThatThrownBy(() -> source(build()))
+        assertThatThrownBy(() -> source(""))
                 .hasMessageEndingWith(".dockerignore:2: '[b' is no pattern");
     }
 
     @Test
-    void namesTheClustersImagesThatItNeeds() throws IOException {
-        write(
-                "app/Dockerfile",
-                """
-                ARG BASE=alpine
-                ARG TAG="3"
-                # FROM belt.internal/comment
-                from --platform=linux/amd64 \\
-                  $BASE as base
-                FROM belt.internal/tool:${TAG}
-                FROM ${LAST:-hello}
-                COPY --chown=1 --from=belt.internal/files:2 /a /b
-                COPY --from=base /a /b
-                ENV NO=belt.internal/value
-                """);
+    void keepsTheNamesOfEarlierReleases() throws IOException {
+        write("app/.dockerignore", "Dockerfile");
+        Files.setAttribute(write("app/main", "1"), "unix:mode", 0644);
+        assertThat(source("args: [A=1]").image().name())
+                .isEqualTo("belt.internal/shop_web:0e67017b4292178c");
+    }
 
-        BuildSource source = source(build().put("belt.internal/own", "args", "BASE"));
+    @Test
+    void aSecretIsInNeitherTheContextNorTheName() throws IOException {
+        write("app/token", "one");
+        BuildSource source = source("secrets: [token]");
+        write("app/token", "two");
+        assertThat(sent(source)).containsOnlyKeys("Dockerfile");
+        assertThat(source("secrets: [token]").image()).isEqualTo(source.image());
+        assertThatThrownBy(() -> source("secrets: [other]"))
+                .hasMessageContaining("the build secret other is not defined");
+    }
 
-        assertThat(source.bases())
-                .containsExactly(
-                        "belt.internal/own",
-                        "belt.internal/tool:3",
-                        "hello",
-                        "belt.internal/files:2",
-                        "base");
-        assertThat(source.options())
-                .containsEntry(
-                        "bases", "belt.internal/own,belt.internal/tool:3,belt.internal/files:2");
+    @Test
+    void aChangedBaseRenamesTheImagesBuiltOnIt() throws IOException {
+        write("base/Dockerfile", "FROM belt.internal/tool\nCOPY --from=base /a /a");
+        write("app/Dockerfile", "FROM docker.io/library/base:latest");
+        String text =
+                "services: {base: {image: base, build: base, pull_policy: build}, web: {build: app}}";
+        BuildSource web = project(text).find("web", "").orElseThrow();
+        assertThat(web.bases()).containsExactly("base", "belt.internal/tool");
+        assertThat(web.storedImage(_ -> "1")).isNotEqualTo(web.storedImage(_ -> "2"));
+        assertThat(project(text).find("worker", "shop-web").orElseThrow().image().name())
+                .isEqualTo("belt.internal/shop_worker:" + web.image().tag());
+
+        write("base/file", "1");
+        assertThat(project(text).find("web", "").orElseThrow().image()).isNotEqualTo(web.image());
+        write("base/Dockerfile", "FROM shop-web");
+        assertThatThrownBy(() -> project(text).find("web", ""))
+                .hasMessageEndingWith("depend on each other: web -> base -> web");
     }
 }

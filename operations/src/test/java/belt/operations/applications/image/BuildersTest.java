@@ -3,12 +3,12 @@ package belt.operations.applications.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Availability;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
+import belt.model.image.BuildOptions;
 import belt.operations.Summaries;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,13 +32,20 @@ class BuildersTest {
     }
 
     private BuildSource source(String... platforms) {
-        return BuildSource.of(
-                "web",
-                "a.yaml",
-                JsonObject.empty()
-                        .put(folder.toString(), "context")
-                        .put("FROM scratch", "dockerfile_inline")
-                        .put(List.of(platforms), "platforms"));
+        var definition =
+                new BuildDefinition(
+                        "a.yaml",
+                        folder,
+                        folder.resolve("Dockerfile"),
+                        "FROM scratch",
+                        new BuildOptions("", Map.of(), Map.of(), "", false, false),
+                        List.of(platforms),
+                        Map.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        true);
+        return new ProjectBuilds("shop", Map.of("web", definition)).find("web", "").orElseThrow();
     }
 
     private final Builders mixed =

@@ -1,0 +1,73 @@
+package belt.operations.applications.image;
+
+import belt.client.ClusterClient;
+import belt.client.image.ClusterImageSummary;
+import belt.model.image.ClusterImage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The cluster's nodes and named images, read once, for finding the results of builds.
+public final class BuiltImages {
+    /// @param image pinned
+    public record Built(ClusterImage image, String architecture) {}
+
+    private final Builders builders;
+    private final Map<String, Built> byName = new HashMap<>();
+
+    public BuiltImages(ClusterClient manager) {
+        this.builders = new Builders(manager.nodes().list());
+        boolean leaderTooOld =
+                builders.nodes().stream()
+                        .anyMatch(node ->
+                                node.leader()
+                                        && !node.keepsImages()
+                                        && !node.engineVersion().isEmpty());
+        for (ClusterImageSummary image :
+                leaderTooOld ? List.<ClusterImageSummary>of() : manager.images().list()) {
+            image.names().stream()
+                    .flatMap(name -> ClusterImage.find(name).stream())
+                    .forEach(name ->
+                            add(new Built(name.pinned(image.digest()), image.architecture())));
+        }
+    }
+
+    Builders builders() {
+        return builders;
+    }
+
+    void add(Built built) {
+        byName.put(built.image().name(), built);
+    }
+
+    /// The result of a build, if the cluster has it for a suitable architecture.
+    public Optional<Built> find(ServiceBuild build) {
+        return find(build.source())
+                .filter(built -> architectures(build).contains(built.architecture()));
+    }
+
+    Optional<Built> find(BuildSource source) {
+        return Optional.ofNullable(byName.get(nameOf(source).name()));
+    }
+
+    /// The preferred one first.
+    List<String> architectures(ServiceBuild build) {
+        return builders.architectures(build.source(), build.constraints());
+    }
+
+    ClusterImage nameOf(BuildSource source) {
+        return source.storedImage(this::digestOf);
+    }
+
+    /// Empty if no image has the name.
+    String digestOf(String name) {
+        Built built = byName.get(name);
+        return built == null ? "" : built.image().digest();
+    }
+
+    /// Whether a build uses an image of the cluster that does not exist.
+    public boolean lacksBase(ServiceBuild build) {
+        return !byName.keySet().containsAll(build.source().clusterBases());
+    }
+}

@@ -1,0 +1,172 @@
+package belt.operations.applications.image;
+
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.core.StopRequest;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.image.BuiltImages.Built;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Checks and runs the builds of one deployment. Equal builds run once. Not thread-safe.
+public final class ImageBuilds {
+    /// The tag says what an image was built from.
+    private record Key(String tag, String architecture) {}
+
+    private final Apis apis;
+    private final ImageDelivery delivery;
+    private final BuildRunner runner;
+    private final Reporter out;
+    private final Map<String, Secret> logins;
+
+    /// The digests of the builds that have run.
+    private final Map<Key, String> results = new HashMap<>();
+
+    /// @param logins registry credentials, by image
+    public ImageBuilds(
+            Apis apis,
+            ImageDelivery delivery,
+            Reporter out,
+            StopRequest stop,
+            Map<String, Secret> logins) {
+        this.apis = apis;
+        this.delivery = delivery;
+        this.runner = new BuildRunner(out, new Cancellation(stop));
+        this.out = out;
+        this.logins = Map.copyOf(logins);
+    }
+
+    /// Checks that builds can start on the present nodes, and warns about files that they will not see. Changes nothing.
+    ///
+    /// @throws BeltException with all reasons if they need BuildKit and no node has it
+    public void check(List<ServiceBuild> builds) throws InterruptedException {
+        if (!builds.isEmpty()) {
+            var images = new BuiltImages(apis.manager().client());
+            check(builds, images, new BuilderChoice(apis, images.builders()));
+        }
+    }
+
+    private void check(List<ServiceBuild> builds, BuiltImages images, BuilderChoice choice) {
+        images.builders().requireCurrent();
+        var reasons = new LinkedHashSet<String>();
+        for (ServiceBuild build : builds) {
+            String architecture = images.architectures(build).getFirst();
+            for (BuildSource source : pending(build.source(), architecture, images)) {
+                source.checkFiles(out);
+                if (choice.find(source, architecture).isEmpty()) {
+                    reasons.addAll(source.buildKitReasons());
+                }
+            }
+        }
+        if (!reasons.isEmpty()) {
+            throw needsBuildKit(reasons, choice.rejections());
+        }
+    }
+
+    /// @param nodes why each cannot build with BuildKit
+    public static BeltException needsBuildKit(Collection<String> reasons, List<String> nodes) {
+        return new BeltException.InvalidInput(
+                        ImageProblem.NEEDS_BUILDKIT,
+                        "the build needs BuildKit, and no suitable node has it")
+                .withDetail(
+                        String.join("\n", reasons)
+                                + "\n"
+                                + String.join("\n", nodes)
+                                + "\nuse one machine with Docker Engine 23 or newer and buildx: Debian 13, Ubuntu, or the local image current-engine");
+    }
+
+    private List<BuildSource> pending(BuildSource source, String architecture, BuiltImages images) {
+        return source.inBuildOrder(each -> findDigest(each, architecture, images).isEmpty());
+    }
+
+    private Optional<String> findDigest(
+            BuildSource source, String architecture, BuiltImages images) {
+        return images.find(source)
+                .filter(built -> built.architecture().equals(architecture))
+                .map(built -> built.image().digest())
+                .or(() ->
+                        Optional.ofNullable(
+                                results.get(new Key(source.image().tag(), architecture))));
+    }
+
+    /// Builds an image and those that it is based on, unless the cluster has them.
+    public Built build(ServiceBuild build) throws InterruptedException {
+        var images = new BuiltImages(apis.manager().client());
+        Optional<Built> existing = images.find(build);
+        if (existing.isPresent()) {
+            return existing.get();
+        }
+        var choice = new BuilderChoice(apis, images.builders());
+        check(List.of(build), images, choice);
+        String architecture = images.architectures(build).getFirst();
+        for (BuildSource source : pending(build.source(), architecture, images)) {
+            String digest =
+                    runner.run(
+                            source,
+                            choice.find(source, architecture).orElseThrow(),
+                            bases(source, architecture, images),
+                            logins(source));
+            results.put(new Key(source.image().tag(), architecture), digest);
+            // A base keeps its name if its own service has it for another architecture.
+            if (!source.equals(build.source()) && images.find(source).isEmpty()) {
+                name(source, architecture, images);
+            }
+        }
+        return name(build.source(), architecture, images);
+    }
+
+    private Built name(BuildSource source, String architecture, BuiltImages images)
+            throws InterruptedException {
+        var built =
+                new Built(
+                        delivery.tag(
+                                images.nameOf(source)
+                                        .pinned(
+                                                findDigest(source, architecture, images)
+                                                        .orElseThrow())),
+                        architecture);
+        images.add(built);
+        return built;
+    }
+
+    /// The cluster's images that names in the Dockerfile stand for.
+    private Map<String, ClusterImage> bases(
+            BuildSource source, String architecture, BuiltImages images) {
+        var bases = new HashMap<String, ClusterImage>();
+        source.externalImages()
+                .forEach((name, reference) ->
+                        ClusterImage.find(reference)
+                                .ifPresent(image ->
+                                        bases.put(
+                                                name,
+                                                image.digest().isEmpty()
+                                                        ? image.pinned(
+                                                                images.digestOf(image.name()))
+                                                        : image)));
+        source.siblings()
+                .forEach((name, sibling) ->
+                        bases.put(
+                                name,
+                                sibling.image()
+                                        .pinned(
+                                                findDigest(sibling, architecture, images)
+                                                        .orElseThrow())));
+        return bases;
+    }
+
+    private Map<String, Secret> logins(BuildSource source) {
+        var byRegistry = new HashMap<String, Secret>();
+        for (String base : source.bases()) {
+            Optional.ofNullable(logins.get(ImageName.tagged(base)))
+                    .ifPresent(login -> byRegistry.put(ImageName.registry(base), login));
+        }
+        return byRegistry;
+    }
+}

@@ -1,0 +1,157 @@
+package belt.operations.applications.image;
+
+import belt.core.BeltException;
+import belt.model.image.ImageName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The builds of a compose project and the references between them. As in Compose, a built image is known to the other services by its
+/// service's `image`, by its `tags`, and as `PROJECT-SERVICE`.
+public final class ProjectBuilds {
+    private final String project;
+    private final Map<String, BuildDefinition> definitions;
+    private final Set<Path> secrets = new HashSet<>();
+    private final Map<BuildFolder.Selection, BuildFolder> folders = new HashMap<>();
+    private final Map<String, BuildSource> sources = new HashMap<>();
+
+    /// The services whose builds are being read, to detect cycles.
+    private final List<String> reading = new ArrayList<>();
+
+    /// @param definitions by the services' names in the file
+    public ProjectBuilds(String project, Map<String, BuildDefinition> definitions) {
+        this.project = project;
+        this.definitions = new TreeMap<>(definitions);
+        for (BuildDefinition definition : definitions.values()) {
+            for (Path file : definition.secretFiles().filter(Files::isRegularFile).toList()) {
+                try {
+                    secrets.add(file.toRealPath());
+                } catch (IOException e) {
+                    throw definition.unreadable(e);
+                }
+            }
+        }
+    }
+
+    /// The build whose result a service runs: its own, or that of the service that builds its image. Reads the contexts.
+    ///
+    /// @param image as written in the file
+    /// @throws BeltException.InvalidInput if a file cannot be read, or builds depend on each other
+    public Optional<BuildSource> find(String service, String image) {
+        BuildDefinition own = definitions.get(service);
+        return own != null && own.deployed()
+                ? Optional.of(source(service))
+                : findBuilding(image)
+                        .map(other -> source(other).forService(project + "_" + service));
+    }
+
+    private Optional<String> findBuilding(String image) {
+        return definitions.keySet().stream().filter(service -> builds(service, image)).findFirst();
+    }
+
+    private boolean builds(String service, String image) {
+        return Stream.concat(
+                        Objects.requireNonNull(definitions.get(service)).names().stream(),
+                        Stream.of((project + "-" + service).toLowerCase(Locale.ROOT)))
+                .map(ImageName::tagged)
+                .anyMatch(ImageName.tagged(image)::equals);
+    }
+
+    private BuildSource source(String service) {
+        BuildSource source = sources.get(service);
+        if (source == null) {
+            BuildDefinition definition = Objects.requireNonNull(definitions.get(service));
+            if (reading.contains(service)) {
+                throw new BeltException.InvalidInput(
+                        ImageProblem.SOURCE,
+                        definition.place()
+                                + ": the builds depend on each other: "
+                                + String.join(" -> ", reading)
+                                + " -> "
+                                + service);
+            }
+            reading.add(service);
+            try {
+                source = read(service, definition);
+            } catch (IOException e) {
+                throw definition.unreadable(e);
+            } finally {
+                reading.removeLast();
+            }
+            sources.put(service, source);
+        }
+        return source;
+    }
+
+    private BuildSource read(String service, BuildDefinition definition) throws IOException {
+        BuildFile file = BuildFile.read(definition);
+        var directories = new HashMap<String, BuildFolder>();
+        var siblings = new HashMap<String, BuildSource>();
+        for (Map.Entry<String, BuildDefinition.Context> context :
+                definition.contexts().entrySet()) {
+            switch (context.getValue()) {
+                case BuildDefinition.Context.Directory(Path path) ->
+                        directories.put(
+                                context.getKey(),
+                                folder(path, path.resolve(BuildFile.IGNORE), Map.of()));
+                case BuildDefinition.Context.Image(String image) ->
+                        findSibling(service, image)
+                                .ifPresent(sibling -> siblings.put(context.getKey(), sibling));
+                case BuildDefinition.Context.Service(String other) -> {
+                    if (!definitions.containsKey(other)) {
+                        throw new BeltException.InvalidInput(
+                                ImageProblem.SOURCE,
+                                definition.place()
+                                        + ": the context "
+                                        + context.getKey()
+                                        + " refers to the service "
+                                        + other
+                                        + ", which has no build");
+                    }
+                    siblings.put(context.getKey(), source(other));
+                }
+            }
+        }
+        for (String image :
+                file.dockerfile()
+                        .images(definition.options().args(), definition.options().target())) {
+            if (definition.findContext(image).isEmpty()) {
+                findSibling(service, image).ifPresent(sibling -> siblings.put(image, sibling));
+            }
+        }
+        return new BuildSource(
+                project + "_" + service,
+                definition,
+                file,
+                folder(definition.context(), file.ignoreFile(), file.addedFiles()),
+                directories,
+                siblings);
+    }
+
+    /// A base with the service's own image name comes from its registry.
+    private Optional<BuildSource> findSibling(String service, String image) {
+        return builds(service, image) ? Optional.empty() : findBuilding(image).map(this::source);
+    }
+
+    private BuildFolder folder(Path path, Path ignoreFile, Map<String, String> added)
+            throws IOException {
+        var selection = new BuildFolder.Selection(path.toRealPath(), ignoreFile, added);
+        BuildFolder folder = folders.get(selection);
+        if (folder == null) {
+            folder = new BuildFolder(selection, secrets);
+            folders.put(selection, folder);
+        }
+        return folder;
+    }
+}
