@@ -12,6 +12,9 @@ import java.util.Map;
 /// @param availability whether the scheduler may use it
 public record NodeSpec(
         String name, Map<String, String> labels, Role role, Availability availability) {
+    /// Marks a manager that is demoted only for the duration of its upgrade.
+    public static final String UPGRADING_LABEL = "belt.upgrading";
+
     public NodeSpec {
         labels = Map.copyOf(labels);
     }

@@ -2,6 +2,7 @@ package belt.store;
 
 import belt.model.Cluster;
 import belt.model.FileKind;
+import belt.model.NodeSpec;
 import belt.model.ResourceType;
 import belt.model.Role;
 import belt.model.ServiceSpec;
@@ -21,14 +22,19 @@ public final class SystemState {
         return view.resource(MigrationMarker.KIND, MigrationMarker.NAME).isPresent();
     }
 
-    /// Whether all managers, including nodes that are being promoted, can use the migrated state.
+    /// Whether all managers can use the migrated state. That includes nodes that are being promoted, and managers that are demoted for an
+    /// upgrade: if it fails, they return with their old version.
     public static boolean canMigrate(View view) {
         return !view.managers().isEmpty()
                 && view.supportsResources()
                 && view.managers().stream()
                         .allMatch(node -> node.description().knowsStateResources())
                 && view.nodes().stream()
-                        .filter(node -> node.spec().role() == Role.MANAGER)
+                        .filter(node ->
+                                node.spec().role() == Role.MANAGER
+                                        || node.spec()
+                                                .labels()
+                                                .containsKey(NodeSpec.UPGRADING_LABEL))
                         .allMatch(node -> node.description().knowsStateResources());
     }
 

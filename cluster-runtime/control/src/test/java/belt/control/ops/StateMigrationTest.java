@@ -202,6 +202,13 @@ class StateMigrationTest {
                         Action.ANY_VERSION));
         assertThat(store.read(StateMigration::transaction)).isEmpty();
 
+        cluster.propose(
+                new Action.SetNodeSpec(
+                        older.id(),
+                        worker.withLabel(NodeSpec.UPGRADING_LABEL, "belt upgrade"),
+                        Action.ANY_VERSION));
+        assertThat(store.read(StateMigration::transaction)).as("demoted for its upgrade").isEmpty();
+
         cluster.propose(new Action.SetNodeSpec(older.id(), worker, Action.ANY_VERSION));
         migrate();
         assertThat(store.read(view -> Roles.tooOld(view, older)).orElseThrow())

@@ -1,5 +1,6 @@
 package belt.operations.workspace.cluster;
 
+import belt.model.NodeSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -7,7 +8,7 @@ import java.util.Set;
 /// The labels in which operations keep their state on nodes. Released versions read and write them too.
 public final class NodeLabels {
     /// While a manager is upgraded as a worker: the command that continues the upgrade.
-    public static final String UPGRADING = "belt.upgrading";
+    public static final String UPGRADING = NodeSpec.UPGRADING_LABEL;
 
     /// While a node is drained for an operation: its availability from before.
     public static final String EVACUATED = "belt.evacuated";
