@@ -88,6 +88,16 @@ class DeploymentsTest {
     }
 
     @Test
+    void scalingKeepsTheTasksOfAServiceWithoutARestartCondition() throws IOException {
+        String file =
+                "services: {web: {image: hello, deploy: {replicas: %d, update_config: {monitor: 1ms}, restart_policy: {delay: 1ms}}}}";
+        deploy(0, file.formatted(1));
+        run.belt(0, "service", "scale", "shop_web=2");
+        deploy(0, file.formatted(3));
+        assertThat(nodes.tasks().all()).hasSize(3);
+    }
+
+    @Test
     void aServiceThatMayEndAndAGlobalOneWithoutNodesAreAsTheFileSays() throws IOException {
         nodes.tasks().exit(FakeTask.ofService("shop_once"), 0);
         deploy(

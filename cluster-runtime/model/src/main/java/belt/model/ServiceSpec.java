@@ -155,6 +155,25 @@ public record ServiceSpec(
                 : withTask(task.withContainer(own.change().image(image).build()));
     }
 
+    /// This spec with the restart policy of another one, if the API shows both alike. Responses spell out the default condition, and a
+    /// client that sends it back must not replace the running tasks.
+    public ServiceSpec withRestartOf(ServiceSpec other) {
+        RestartPolicy policy = other.task().restart();
+        return shown(task.restart()).equals(shown(policy))
+                ? withTask(task.withRestart(policy))
+                : this;
+    }
+
+    private static RestartPolicy shown(RestartPolicy policy) {
+        return policy.equals(RestartPolicy.DEFAULT)
+                ? policy
+                : new RestartPolicy(
+                        policy.conditionOrDefault(),
+                        policy.delay(),
+                        policy.maxAttempts(),
+                        policy.window());
+    }
+
     private static String tagged(String image) {
         boolean bare =
                 !image.isEmpty()

@@ -13,6 +13,7 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
 import belt.operations.workspace.invocation.Environment;
+import belt.spec.ServiceDefaults;
 import belt.spec.json.SpecCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,10 @@ class ReleasedSpecsTest {
         for (ServiceSpec wanted : stack.services().values()) {
             ServiceSpec stored = stored(wanted.name());
             assertThat(wanted).isEqualTo(stored);
+            var shown = SpecCodec.SERVICE.encode(ServiceDefaults.insert(stored));
+            assertThat(SpecCodec.SERVICE.parse(SpecCodec.SERVICE.update(shown, _ -> wanted)).task())
+                    .as("the task template that an update sends")
+                    .isEqualTo(stored.task());
             assertThat(Reconciler.reconcile(received(stored), wanted, Ownership.WHOLE).lines())
                     .isEmpty();
         }

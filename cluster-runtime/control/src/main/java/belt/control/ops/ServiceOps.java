@@ -108,7 +108,10 @@ public final class ServiceOps {
                     checkReferences(view, id, spec);
                     return fitting(
                             view,
-                            changed(before, spec.withImageOf(before.spec()))
+                            changed(
+                                            before,
+                                            spec.withImageOf(before.spec())
+                                                    .withRestartOf(before.spec()))
                                     .withPorts(ports.choose(view, id, spec)));
                 });
     }

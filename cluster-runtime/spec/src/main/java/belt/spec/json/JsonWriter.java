@@ -14,7 +14,20 @@ import org.jspecify.annotations.Nullable;
 public final class JsonWriter {
     private final JsonSink out;
 
+    private final boolean request;
+
+    /// Writes a response.
     public JsonWriter(JsonSink out) {
+        this(out, false);
+    }
+
+    /// Writes what a client sends.
+    static JsonWriter ofRequest(JsonSink out) {
+        return new JsonWriter(out, true);
+    }
+
+    private JsonWriter(JsonSink out, boolean request) {
+        this.request = request;
         this.out = out;
     }
 
@@ -164,5 +177,9 @@ public final class JsonWriter {
         if (!members.isEmpty()) {
             texts(name, members);
         }
+    }
+
+    boolean isRequest() {
+        return request;
     }
 }

@@ -58,7 +58,7 @@ public final class SpecCodec<T> {
 
     public Map<String, @Nullable Object> encode(T spec) {
         var tree = new TreeSink();
-        writer.accept(new JsonWriter(tree), spec);
+        writer.accept(JsonWriter.ofRequest(tree), spec);
         return tree.members();
     }
 

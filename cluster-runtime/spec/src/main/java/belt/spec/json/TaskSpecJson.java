@@ -175,7 +175,10 @@ public final class TaskSpecJson {
         o.object(
                 "RestartPolicy",
                 r -> {
-                    r.text("Condition", Words.dashed(policy.conditionOrDefault()));
+                    // older managers replace all tasks when a request spells out the default
+                    if (policy.condition() != null || !r.isRequest()) {
+                        r.text("Condition", Words.dashed(policy.conditionOrDefault()));
+                    }
                     r.durationIfAny("Delay", policy.delay());
                     r.number("MaxAttempts", policy.maxAttempts());
                     r.durationIfAny("Window", policy.window());
