@@ -11,6 +11,7 @@ import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
 import belt.model.Privileges;
+import belt.model.ProjectMount;
 import belt.model.Resources;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
@@ -130,10 +131,16 @@ class ContainerFieldsTest {
                             "privileges",
                             new Privileges(true, "", "", "", Privileges.NONE.selinux()),
                             null,
+                            null),
+                    new Sample(
+                            "projectMounts",
+                            List.of(new ProjectMount("./html", "files", true)),
+                            null,
                             null));
 
     /// The agent passes these to the engine as labels and mounts of its own.
-    private static final Set<String> CONVERTED_BY_AGENT = Set.of("labels", "secrets", "configs");
+    private static final Set<String> CONVERTED_BY_AGENT =
+            Set.of("labels", "secrets", "configs", "projectMounts");
 
     private static final List<RecordComponent> COMPONENTS =
             List.of(ContainerSpec.class.getRecordComponents());

@@ -81,6 +81,15 @@ public final class VolumeCatalog {
         return new Mounts(binds, taskVolumes);
     }
 
+    /// The node paths that containers mount, including the stopped ones.
+    public Set<String> bindSources() throws InterruptedException {
+        var sources = new HashSet<String>();
+        for (JsonNode container : get("/containers/json?all=1")) {
+            container.path("Mounts").forEach(mount -> sources.add(mount.path("Source").asText()));
+        }
+        return sources;
+    }
+
     /// Removes a volume, and the stopped task containers that refer to it.
     ///
     /// @throws BeltException.Conflict if another container refers to it

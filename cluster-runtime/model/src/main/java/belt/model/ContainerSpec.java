@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isolation Windows only; kept
 /// @param oomScoreAdj adjustment
 /// @param privileges security options that differ from the engine's defaults
+/// @param projectMounts the shipped files that some of the mounts contain
 public record ContainerSpec(
         String image,
         Map<String, String> labels,
@@ -64,7 +65,8 @@ public record ContainerSpec(
         List<String> ulimits,
         String isolation,
         long oomScoreAdj,
-        Privileges privileges) {
+        Privileges privileges,
+        List<ProjectMount> projectMounts) {
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 
@@ -78,6 +80,7 @@ public record ContainerSpec(
         groups = List.copyOf(groups);
         hosts = List.copyOf(hosts);
         mounts = List.copyOf(mounts);
+        projectMounts = List.copyOf(projectMounts);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
         sysctls = Map.copyOf(sysctls);
@@ -102,6 +105,12 @@ public record ContainerSpec(
             List<FileReference> otherSecrets,
             List<FileReference> otherConfigs) {
         return change().mounts(otherMounts).secrets(otherSecrets).configs(otherConfigs).build();
+    }
+
+    /// The references of all images that a task needs: its own, and those with shipped files.
+    public Stream<String> images() {
+        return Stream.concat(Stream.of(image), projectMounts.stream().map(ProjectMount::image))
+                .filter(each -> !each.isEmpty());
     }
 
     /// All secrets and configs.

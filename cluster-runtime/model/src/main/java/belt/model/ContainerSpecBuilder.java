@@ -24,6 +24,7 @@ public final class ContainerSpecBuilder {
     private @Nullable Boolean init;
     private List<String> hosts = List.of();
     private List<Mount> mounts = List.of();
+    private List<ProjectMount> projectMounts = List.of();
     private List<FileReference> secrets = List.of();
     private List<FileReference> configs = List.of();
     private @Nullable Healthcheck healthcheck;
@@ -56,6 +57,7 @@ public final class ContainerSpecBuilder {
         init = from.init();
         hosts = from.hosts();
         mounts = from.mounts();
+        projectMounts = from.projectMounts();
         secrets = from.secrets();
         configs = from.configs();
         healthcheck = from.healthcheck();
@@ -154,6 +156,11 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder projectMounts(List<ProjectMount> value) {
+        projectMounts = value;
+        return this;
+    }
+
     public ContainerSpecBuilder secrets(List<FileReference> value) {
         secrets = value;
         return this;
@@ -238,6 +245,7 @@ public final class ContainerSpecBuilder {
                 ulimits,
                 isolation,
                 oomScoreAdj,
-                privileges);
+                privileges,
+                projectMounts);
     }
 }

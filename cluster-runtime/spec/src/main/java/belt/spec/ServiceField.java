@@ -46,6 +46,7 @@ public enum ServiceField {
     INIT("init"),
     HOSTS("extra_hosts"),
     MOUNTS("volumes"),
+    PROJECT_MOUNTS("project_files"),
     SECRETS("secrets"),
     CONFIGS("configs"),
     HEALTHCHECK("healthcheck"),
@@ -131,6 +132,7 @@ public enum ServiceField {
             case INIT -> container.init();
             case HOSTS -> container.hosts();
             case MOUNTS -> container.mounts();
+            case PROJECT_MOUNTS -> container.projectMounts();
             case SECRETS -> container.secrets();
             case CONFIGS -> container.configs();
             case HEALTHCHECK -> container.healthcheck();
@@ -216,6 +218,7 @@ public enum ServiceField {
             case INIT -> to.changeContainer(c -> c.init(source.init()));
             case HOSTS -> to.changeContainer(c -> c.hosts(source.hosts()));
             case MOUNTS -> to.changeContainer(c -> c.mounts(source.mounts()));
+            case PROJECT_MOUNTS -> to.changeContainer(c -> c.projectMounts(source.projectMounts()));
             case SECRETS -> to.changeContainer(c -> c.secrets(source.secrets()));
             case CONFIGS -> to.changeContainer(c -> c.configs(source.configs()));
             case HEALTHCHECK -> to.changeContainer(c -> c.healthcheck(source.healthcheck()));

@@ -58,6 +58,7 @@ public final class ApplicationsWiring {
                 context.interrupts(),
                 convergence(),
                 new Images(context.out(), logins),
+                imageDelivery(),
                 imageBuilds(logins));
     }
 

@@ -1,9 +1,11 @@
 package belt.agent.container;
 
+import belt.agent.bind.ProjectFiles;
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
 import belt.agent.task.StartLimiter;
+import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
 import belt.engine.ContainerState;
@@ -37,6 +39,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private final DockerEngine engine;
     private final ContainerWatch watch;
     private final ImagePulls images;
+    private final @Nullable ProjectFiles projectFiles;
     private final StartLimiter startLimiter;
     private final ContainerNetworks networks;
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
@@ -53,6 +56,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             DockerEngine engine,
             ContainerWatch watch,
             ImagePulls images,
+            @Nullable ProjectFiles projectFiles,
             StartLimiter startLimiter,
             ContainerNetworks networks) {
         this.work = work;
@@ -60,6 +64,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         this.engine = engine;
         this.watch = watch;
         this.images = images;
+        this.projectFiles = projectFiles;
         this.startLimiter = startLimiter;
         this.networks = networks;
     }
@@ -93,7 +98,14 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         for (NetworkAttachment each : plan.attachments()) {
             places.add(new ContainerPlan.Place(each, networks.prepare(each.network())));
         }
-        return plan.container(files, places);
+        ContainerSpec filled = new TaskTemplate(work).filledSpec();
+        if (projectFiles != null) {
+            filled =
+                    filled.change()
+                            .mounts(projectFiles.prepare(filled, work.task().serviceId().value()))
+                            .build();
+        }
+        return plan.container(filled, files, places);
     }
 
     private List<Mount> files() throws InterruptedException {
@@ -131,6 +143,9 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     private void startWithin(String id) throws InterruptedException {
         files(); // the files are gone if the machine rebooted after the container was created
+        if (projectFiles != null) {
+            projectFiles.update(work.spec().container(), work.task().serviceId().value());
+        }
         hostPorts(); // a port in use fails the task before it runs
         made = null; // if this attempt is repeated, only the engine knows its progress
         startLimiter.within(() -> startOnce(id));

@@ -1,5 +1,6 @@
 package belt.agent.container;
 
+import belt.agent.bind.ProjectFiles;
 import belt.agent.image.NodeImages;
 import belt.agent.task.Controller;
 import belt.agent.task.Executor;
@@ -24,6 +25,7 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
     private final NodeId node;
     private final ContainerWatch watch;
     private final ImagePulls images;
+    private final @Nullable ProjectFiles projectFiles;
     private final StartLimiter startLimiter;
     private final ContainerNetworks networks;
 
@@ -56,12 +58,14 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
         this.startLimiter = startLimiter;
         this.watch = new ContainerWatch(engine, timer);
         this.images = new ImagePulls(engine, clusterImages);
+        this.projectFiles = clusterImages == null ? null : clusterImages.projectFiles();
     }
 
     @Override
     public Controller controller(TaskWork work) {
         networks.nameServers(work.id(), work.spec().task().container().dns().nameservers());
-        return new ContainerController(work, engine, watch, images, startLimiter, networks);
+        return new ContainerController(
+                work, engine, watch, images, projectFiles, startLimiter, networks);
     }
 
     @Override

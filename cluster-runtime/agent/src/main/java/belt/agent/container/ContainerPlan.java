@@ -2,7 +2,6 @@ package belt.agent.container;
 
 import belt.agent.container.ContainerNetworks.EngineSide;
 import belt.agent.task.Observation;
-import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.engine.ContainerState;
 import belt.engine.NewContainer;
@@ -40,11 +39,12 @@ record ContainerPlan(TaskWork work) {
         }
     }
 
+    /// @param filled its spec, with templates and the sources of mounts resolved
     /// @param files mounts of its secrets and configs
     /// @param places one for each of {@link #attachments}
-    NewContainer container(List<Mount> files, List<Place> places) {
+    NewContainer container(ContainerSpec filled, List<Mount> files, List<Place> places) {
         TaskSpec spec = work.spec().task();
-        ContainerSpec filled = new TaskTemplate(work).filledSpec();
+
         // The ingress network provides published ports and outbound traffic: the engine publishes
         // no port and adds no default route if that network is the first.
         boolean ingress = places.stream().anyMatch(each -> each.engine().ingress());

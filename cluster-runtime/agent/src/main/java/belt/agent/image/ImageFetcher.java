@@ -1,5 +1,6 @@
 package belt.agent.image;
 
+import belt.agent.lock.KeyedLocks;
 import belt.api.ImageMessage;
 import belt.core.Backoff;
 import belt.core.BeltException;

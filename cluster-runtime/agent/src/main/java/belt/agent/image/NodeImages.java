@@ -1,5 +1,7 @@
 package belt.agent.image;
 
+import belt.agent.bind.ProjectFiles;
+import belt.agent.lock.KeyedLocks;
 import belt.api.ImageMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -11,6 +13,7 @@ import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +38,7 @@ public final class NodeImages {
     private final ImageOrigins origins;
     private final InstantSource clock;
     private final ImageBuilder builder;
+    private final ProjectFiles projectFiles;
     private final KeyedLocks loads = new KeyedLocks();
     private volatile @Nullable Member member;
 
@@ -48,6 +52,8 @@ public final class NodeImages {
         this.folder = folder;
         this.origins = new ImageOrigins(folder.resolve("origins"));
         this.clock = clock;
+        this.projectFiles =
+                new ProjectFiles(engine, folder.resolve("files"), this::openLayer, clock);
         var store =
                 new ImageBuilder.Store() {
                     @Override
@@ -114,6 +120,7 @@ public final class NodeImages {
             while (Deadline.in(COLLECTION_INTERVAL).pause(COLLECTION_INTERVAL)) {
                 try {
                     builder.recover();
+                    projectFiles.collect();
                     collector.look();
                 } catch (BeltException.Unreachable e) {
                     LOG.debug("no images are removed: {}", e.getMessage());
@@ -152,6 +159,28 @@ public final class NodeImages {
                                     }
                                     return true;
                                 }));
+    }
+
+    public ProjectFiles projectFiles() {
+        return projectFiles;
+    }
+
+    private InputStream openLayer(String reference) throws IOException, InterruptedException {
+        String digest =
+                ClusterImage.find(reference)
+                        .map(ClusterImage::digest)
+                        .filter(ClusterImage::isDigest)
+                        .orElseThrow(() ->
+                                new IOException(reference + " is not a pinned cluster image"));
+        ImageExchange exchange = exchange();
+        ImageStore store = exchange.store();
+        return store.using(() -> {
+            List<String> layers = exchange.fetcher().require(digest).layers();
+            if (layers.size() != 1 || !store.verify(layers.getFirst())) {
+                throw new IOException(reference + " does not have exactly one intact layer");
+            }
+            return Blobs.unpacked(Files.newInputStream(store.blobs().file(layers.getFirst())));
+        });
     }
 
     public BuilderInfo builder() throws InterruptedException {

@@ -60,10 +60,12 @@ final class ImageCatalog {
     }
 
     private void use(Service service, @Nullable ServiceSpec spec) {
-        String reference = spec == null ? "" : spec.task().container().image();
-        if (reference.isEmpty()) {
-            return;
+        if (spec != null) {
+            spec.container().images().forEach(reference -> useImage(service, reference));
         }
+    }
+
+    private void useImage(Service service, String reference) {
         references.add(reference);
         ClusterImage.find(reference)
                 .flatMap(image ->

@@ -9,7 +9,20 @@ import java.time.Instant;
 /// @param modified the modification time, in whole seconds
 /// @param linkTarget the target of a link; otherwise empty
 public record TarEntry(
-        String name, Type type, int mode, long sizeBytes, Instant modified, String linkTarget) {
+        String name,
+        Type type,
+        int mode,
+        long sizeBytes,
+        Instant modified,
+        String linkTarget,
+        int uid,
+        int gid) {
+    /// An entry that belongs to root.
+    public TarEntry(
+            String name, Type type, int mode, long sizeBytes, Instant modified, String linkTarget) {
+        this(name, type, mode, sizeBytes, modified, linkTarget, 0, 0);
+    }
+
     public enum Type {
         FILE,
         DIRECTORY,

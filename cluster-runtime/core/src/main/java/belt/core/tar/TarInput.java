@@ -94,7 +94,9 @@ public final class TarInput extends InputStream {
                 (int) octal(header, 100, 8) & 07777,
                 left,
                 Instant.ofEpochSecond(seconds),
-                extended.getOrDefault("linkpath", text(header, 157, 100)));
+                extended.getOrDefault("linkpath", text(header, 157, 100)),
+                id(header, 108),
+                id(header, 116));
     }
 
     /// A record is `LENGTH KEY=VALUE` and a newline. Values may contain newlines, so only the length delimits it.
@@ -135,6 +137,11 @@ public final class TarInput extends InputStream {
     /// A field of 12 bytes. GNU tar writes large and negative values in binary.
     private static long wideNumber(byte[] header, int at) throws IOException {
         return header[at] < 0 ? ByteBuffer.wrap(header).getLong(at + 4) : octal(header, at, 12);
+    }
+
+    /// A user or group id, which is binary if it is too large for seven digits.
+    private static int id(byte[] header, int at) throws IOException {
+        return header[at] < 0 ? ByteBuffer.wrap(header).getInt(at + 4) : (int) octal(header, at, 8);
     }
 
     private static long octal(byte[] header, int at, int room) throws IOException {

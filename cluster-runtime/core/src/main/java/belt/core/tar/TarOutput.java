@@ -4,10 +4,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-/// Writes a tar archive (POSIX pax) to a stream. Every entry belongs to root.
+/// Writes a tar archive (POSIX pax) to a stream. Entries belong to root unless stated otherwise.
 public final class TarOutput {
     static final int BLOCK = 512;
     private static final int NAME_BYTES = 100;
@@ -15,6 +16,8 @@ public final class TarOutput {
 
     private final OutputStream out;
     private final String ownerName;
+    private int uid;
+    private int gid;
 
     /// Writes numeric owners only, as Docker does for a build context.
     public TarOutput(OutputStream out) {
@@ -47,6 +50,18 @@ public final class TarOutput {
         }
     }
 
+    /// Like {@link #copy}, but keeps the entry's numeric owner.
+    public void copyWithOwner(TarEntry entry, InputStream content) throws IOException {
+        uid = entry.uid();
+        gid = entry.gid();
+        try {
+            copy(entry, content);
+        } finally {
+            uid = 0;
+            gid = 0;
+        }
+    }
+
     public void folder(String name, int mode, Instant changed) throws IOException {
         entry(name + "/", '5', mode, 0, changed, "");
     }
@@ -71,6 +86,19 @@ public final class TarOutput {
         if (content.transferTo(out) != sizeBytes) {
             throw new IOException(name + " changed while it was read");
         }
+        pad(sizeBytes);
+    }
+
+    /// Generates the content of a file.
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /// @param content must write exactly `sizeBytes`
+    public void file(String name, long sizeBytes, Content content) throws IOException {
+        entry(name, '0', 0644, sizeBytes, Instant.EPOCH, "");
+        content.writeTo(out);
         pad(sizeBytes);
     }
 
@@ -112,8 +140,8 @@ public final class TarOutput {
         byte[] block = new byte[BLOCK];
         text(block, 0, name);
         octal(block, 100, 7, mode);
-        octal(block, 108, 7, 0);
-        octal(block, 116, 7, 0);
+        id(block, 108, uid);
+        id(block, 116, gid);
         octal(block, 124, 11, Math.min(size, MAX_OCTAL));
         octal(block, 136, 11, Math.clamp(changed.getEpochSecond(), 0, MAX_OCTAL));
         block[156] = (byte) type;
@@ -153,5 +181,14 @@ public final class TarOutput {
 
     private void pad(long size) throws IOException {
         out.write(new byte[Math.floorMod(-size, BLOCK)]);
+    }
+
+    /// Large ids are written in binary, as GNU tar does.
+    private static void id(byte[] block, int at, int id) {
+        if (id >= 0 && id <= 07_777_777) {
+            octal(block, at, 7, id);
+        } else {
+            ByteBuffer.wrap(block).put(at, (byte) 0x80).putInt(at + 4, id);
+        }
     }
 }

@@ -5,6 +5,7 @@ import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
 import belt.model.Privileges;
+import belt.model.ProjectMount;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import java.time.Duration;
@@ -49,7 +50,10 @@ final class ContainerSpecJson {
                 spec.objects("Ulimits").stream().map(ContainerSpecJson::ulimit).toList(),
                 isolation(spec.text("Isolation")),
                 spec.number("OomScoreAdj"),
-                PrivilegesJson.read(spec.object("Privileges")));
+                PrivilegesJson.read(spec.object("Privileges")),
+                spec.objects("ProjectMounts").stream()
+                        .map(ContainerSpecJson::projectMount)
+                        .toList());
     }
 
     private static Mount mount(Fields mount) {
@@ -176,6 +180,7 @@ final class ContainerSpecJson {
 
     private static void surroundings(JsonWriter o, ContainerSpec spec) {
         o.arrayIfAny("Mounts", spec.mounts(), ContainerSpecJson::mount);
+        o.arrayIfAny("ProjectMounts", spec.projectMounts(), ContainerSpecJson::projectMount);
         o.durationIfAny("StopGracePeriod", spec.stopGracePeriod());
         health(o, spec.healthcheck());
         o.textsIfAny("Hosts", spec.hosts());
@@ -209,6 +214,18 @@ final class ContainerSpecJson {
             bind(o, mount);
             volume(o, mount.volume());
             tmpfs(o, mount.tmpfs());
+        });
+    }
+
+    private static ProjectMount projectMount(Fields files) {
+        return new ProjectMount(files.text("Source"), files.text("Image"), files.flag("SeedOnly"));
+    }
+
+    private static void projectMount(JsonWriter out, ProjectMount files) {
+        out.object(o -> {
+            o.text("Source", files.source());
+            o.textIfAny("Image", files.image());
+            o.flagIfTrue("SeedOnly", files.seedOnly());
         });
     }
 

@@ -29,6 +29,8 @@ final class MountShape {
                             Shape.FLAG,
                             "consistency",
                             Shape.TEXT,
+                            ExtensionKeys.KEY,
+                            Shape.keys(Map.of("bind", Shape.oneOf("files", "data", "host"))),
                             "bind",
                             Shape.keys(
                                     Map.of(
@@ -72,6 +74,11 @@ final class MountShape {
             throw part.bad(
                     YamlProblem.BAD_VALUE,
                     "a mount of the type " + type + (named ? " has no source" : " needs a source"));
+        }
+        if (mount.containsKey(ExtensionKeys.KEY) && !type.equals("bind")) {
+            throw part.bad(
+                    YamlProblem.UNKNOWN_KEY,
+                    "x-belt belongs directly below a service, a volume or a mount of type bind");
         }
         for (String other : Set.of("bind", "volume", "tmpfs", "image")) {
             if (mount.containsKey(other) && !other.equals(type)) {

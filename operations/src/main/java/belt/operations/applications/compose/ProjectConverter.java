@@ -6,6 +6,7 @@ import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
+import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.BuildSource;
 import belt.operations.applications.image.ProjectBuilds;
 import belt.operations.applications.image.ServiceBuild;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /// Converts merged compose files to a {@link StackSpec}. The files' untyped tree ends here.
@@ -74,10 +76,25 @@ public final class ProjectConverter {
                         places,
                         dependencies,
                         builds,
+                        binds(),
                         publicPorts,
                         external,
                         volumes.optedOut(),
                         backups.notices()));
+    }
+
+    private List<Bind> binds() {
+        var converter = new BindConverter(compose);
+        return compose.section("services").entrySet().stream()
+                .flatMap(each ->
+                        converter
+                                .convert(
+                                        each.getKey(),
+                                        each.getValue(),
+                                        Objects.requireNonNull(
+                                                services.get(names.scoped(each.getKey()))))
+                                .stream())
+                .toList();
     }
 
     private void addFile(FileConverter converter, String key, JsonObject file) {

@@ -111,9 +111,7 @@ final class ServiceReader {
                     mounts.stream()
                             .map(Layer::copy)
                             .map(mount ->
-                                    "bind".equals(mount.get("type"))
-                                            ? absolute(mount, "source", part)
-                                            : mount)
+                                    "bind".equals(mount.get("type")) ? bind(mount, part) : mount)
                             .toList());
         }
         if (service.get("env_file") instanceof List<?> files) {
@@ -129,6 +127,15 @@ final class ServiceReader {
                             })
                             .toList());
         }
+    }
+
+    private Map<String, Object> bind(Map<String, Object> mount, YamlNode part) {
+        String written = String.valueOf(mount.get("source"));
+        Map<String, Object> resolved = absolute(mount, "source", part);
+        if (!written.startsWith("/") && !written.startsWith("~")) {
+            places.put(BindConverter.placeKey(project.resolve(written)), part.where());
+        }
+        return resolved;
     }
 
     private Map<String, Object> absolute(Map<String, Object> map, String key, YamlNode part) {

@@ -2,12 +2,14 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.operations.applications.bind.BindState;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.service.JobStart;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Plans the deployment of a stack: its claims, the versions of its secrets and configs, its images, and the differences from the cluster.
@@ -36,6 +38,18 @@ public final class StackPlanner {
     /// @throws BeltException if the cluster would refuse a step
     public StackPlan plan(ClusterClient manager, StackSpec stack, LiveStack all, Options options)
             throws InterruptedException {
+        StackBinds binds =
+                StackBinds.of(
+                        stack,
+                        BindState.read(manager, all.services(), stack.source().binds()),
+                        out);
+        binds.checkNodes(manager, out);
+        return binds.addTo(planObjects(manager, binds.stack(), all, options), manager);
+    }
+
+    private StackPlan planObjects(
+            ClusterClient manager, StackSpec stack, LiveStack all, Options options)
+            throws InterruptedException {
         LiveStack live = all.withoutServices(options.ignored());
         stack.services().values().forEach(manager.services()::requireSupport);
         // before registries are queried, which can take long
@@ -57,6 +71,11 @@ public final class StackPlanner {
 
     /// The plan of `belt up` for a cluster that does not exist yet.
     public StackPlan planNew(StackSpec stack, List<PlannedNode> nodes) {
+        StackBinds binds = StackBinds.of(stack, BindState.EMPTY, out);
+        return binds.addTo(planNewObjects(binds.stack(), nodes), Set.of());
+    }
+
+    private StackPlan planNewObjects(StackSpec stack, List<PlannedNode> nodes) {
         StackPlan.Leftovers leftovers = StackPlan.Leftovers.REMOVE_OWN;
         StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
         ClaimPlan claims = claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers);

@@ -6,7 +6,9 @@ import belt.core.Secret;
 import belt.core.StopRequest;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ImageBuilds;
+import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
@@ -27,6 +29,7 @@ public final class StackRun {
     private final StopRequest stop;
     private final Convergence convergence;
     private final Images images;
+    private final ImageDelivery delivery;
     private final ImageBuilds builds;
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
@@ -39,12 +42,14 @@ public final class StackRun {
             StopRequest stop,
             Convergence convergence,
             Images images,
+            ImageDelivery delivery,
             ImageBuilds builds) {
         this.apis = apis;
         this.out = out;
         this.stop = stop;
         this.convergence = convergence;
         this.images = images;
+        this.delivery = delivery;
         this.builds = builds;
     }
 
@@ -70,6 +75,10 @@ public final class StackRun {
 
     void build(ServiceBuild build) throws InterruptedException {
         pinned.put(build.image(), StackBuilds.pinned(builds.build(build)));
+    }
+
+    void ship(BindImage files) throws InterruptedException {
+        delivery.push(files.image(), files::writeTo);
     }
 
     void resolveImages(StackSpec stack) throws InterruptedException {

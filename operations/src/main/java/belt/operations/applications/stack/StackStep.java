@@ -10,6 +10,7 @@ import belt.core.Deadline;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -67,6 +68,18 @@ public sealed interface StackStep extends Step<StackRun> {
         @Override
         public void execute(StackRun run) throws InterruptedException {
             run.build(build);
+        }
+    }
+
+    record ShipFiles(String path, String description, BindImage content) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create("bind", path, description);
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.ship(content);
         }
     }
 

@@ -1,0 +1,155 @@
+package belt.agent.bind;
+
+import belt.core.Sha256;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.security.DigestInputStream;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Accesses a directory that containers may be writing to. No operation follows a link, so a container cannot redirect one to the node's files.
+record ConfinedTree(Path root) {
+    /// The content of an entry that does not exist.
+    static final String MISSING = "";
+
+    private interface Operation<T> {
+        T run(SecureDirectoryStream<Path> parent, Path name) throws IOException;
+    }
+
+    Optional<PosixFileAttributes> find(String path) throws IOException {
+        try {
+            return Optional.of(at(path, (parent, name) -> view(parent, name).readAttributes()));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// As {@link TreeEntry#content}, or {@link #MISSING}.
+    String content(String path) throws IOException {
+        PosixFileAttributes found = find(path).orElse(null);
+        if (found == null) {
+            return MISSING;
+        }
+        if (found.isSymbolicLink()) {
+            return TreeEntry.LINK + Files.readSymbolicLink(root.resolve(path));
+        }
+        if (!found.isRegularFile()) {
+            return found.isDirectory() ? TreeEntry.DIRECTORY : "special";
+        }
+        return at(
+                path,
+                (parent, name) -> {
+                    try (var in =
+                            new DigestInputStream(
+                                    Channels.newInputStream(
+                                            parent.newByteChannel(
+                                                    name,
+                                                    Set.of(
+                                                            StandardOpenOption.READ,
+                                                            LinkOption.NOFOLLOW_LINKS))),
+                                    Sha256.algorithm())) {
+                        in.transferTo(OutputStream.nullOutputStream());
+                        return HexFormat.of().formatHex(in.getMessageDigest().digest());
+                    }
+                });
+    }
+
+    /// Atomically moves an entry from the same file system into the tree.
+    void moveIn(Path from, String path) throws IOException {
+        at(
+                path,
+                (parent, name) -> {
+                    parent.move(from.toAbsolutePath(), parent, name);
+                    return true;
+                });
+    }
+
+    void moveOut(String path, Path to) throws IOException {
+        at(
+                path,
+                (parent, name) -> {
+                    parent.move(name, parent, to.toAbsolutePath());
+                    return true;
+                });
+    }
+
+    void copyPermissions(Path from, String path) throws IOException {
+        at(
+                path,
+                (parent, name) -> {
+                    view(parent, name).setPermissions(Files.getPosixFilePermissions(from));
+                    return true;
+                });
+    }
+
+    /// Leaves a directory that is not empty.
+    void delete(String path) throws IOException {
+        at(
+                path,
+                (parent, name) -> {
+                    try {
+                        if (view(parent, name).readAttributes().isDirectory()) {
+                            parent.deleteDirectory(name);
+                        } else {
+                            parent.deleteFile(name);
+                        }
+                        return true;
+                    } catch (DirectoryNotEmptyException _) {
+                        return false;
+                    }
+                });
+    }
+
+    /// The directories above a path, the outermost first.
+    static List<String> parents(String path) {
+        return IntStream.range(0, path.length())
+                .filter(i -> path.charAt(i) == '/')
+                .mapToObj(i -> path.substring(0, i))
+                .toList();
+    }
+
+    private <T> T at(String path, Operation<T> operation) throws IOException {
+        if (Stream.of(path.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
+            throw new IOException("invalid path " + path);
+        }
+        try (DirectoryStream<Path> top = Files.newDirectoryStream(root)) {
+            return descend((SecureDirectoryStream<Path>) top, Path.of(path), operation);
+        }
+    }
+
+    private static <T> T descend(
+            SecureDirectoryStream<Path> parent, Path path, Operation<T> operation)
+            throws IOException {
+        Path name = path.getName(0);
+        if (path.getNameCount() == 1) {
+            return operation.run(parent, name);
+        }
+        if (!view(parent, name).readAttributes().isDirectory()) {
+            throw new NoSuchFileException(path.toString());
+        }
+        try (SecureDirectoryStream<Path> child =
+                parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            return descend(child, path.subpath(1, path.getNameCount()), operation);
+        }
+    }
+
+    private static PosixFileAttributeView view(SecureDirectoryStream<Path> parent, Path name) {
+        return parent.getFileAttributeView(
+                name, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    }
+}

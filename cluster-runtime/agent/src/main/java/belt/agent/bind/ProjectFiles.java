@@ -1,0 +1,213 @@
+package belt.agent.bind;
+
+import belt.agent.lock.KeyedLocks;
+import belt.agent.problem.AgentProblem;
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.RandomId;
+import belt.core.Sha256;
+import belt.engine.DockerEngine;
+import belt.model.ContainerSpec;
+import belt.model.Mount;
+import belt.model.ProjectMount;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// Prepares the {@link ProjectMount}s of this node's containers. Thread-safe: each volume and each unpacked version has a lock.
+public final class ProjectFiles {
+    /// How long an unpacked version is kept after a task has asked for it, so that its container can be created.
+    private static final Duration GRACE = Duration.ofMinutes(10);
+
+    private static final int SUBPATH_API = 45;
+    private static final String HIDDEN = "/dev/.belt";
+
+    private final DockerEngine engine;
+    private final Path directory;
+    private final Layers layers;
+    private final InstantSource clock;
+    private final KeyedLocks locks = new KeyedLocks();
+    private final Map<Path, Instant> lastUsed = new ConcurrentHashMap<>();
+
+    /// @param directory where read-only files are unpacked
+    public ProjectFiles(DockerEngine engine, Path directory, Layers layers, InstantSource clock) {
+        this.engine = engine;
+        this.directory = directory.toAbsolutePath();
+        this.layers = layers;
+        this.clock = clock;
+    }
+
+    /// The mounts to give to the engine. Unpacks read-only files and seeds new volumes, but changes nothing that a running container sees.
+    public List<Mount> prepare(ContainerSpec spec, String service) throws InterruptedException {
+        var mounts = new LinkedHashSet<Mount>();
+        for (Mount mount : spec.mounts()) {
+            ProjectMount files = find(spec, mount).orElse(null);
+            try {
+                if (files == null) { createSource(mount);
+                    mounts.add(mount);
+                } else if (mount.isNamedVolume()) {
+                    Path data =
+                            fill(
+                                    mount,
+                                    new ProjectMount(files.source(), files.image(), true),
+                                    service);
+                    mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
+                } else {
+                    mounts.add(mount.withSource(unpack(files.image()).toString()));
+                }
+            } catch (IOException | InvalidPathException e) {
+                throw failure(mount, e);
+            }
+        }
+        return List.copyOf(mounts);
+    }
+
+    /// Applies the spec's version of the files to its volumes, immediately before the container starts.
+    public void update(ContainerSpec spec, String service) throws InterruptedException {
+        for (Mount mount : spec.mounts()) {
+            Optional<ProjectMount> files = find(spec, mount);
+            if (files.isPresent() && mount.isNamedVolume()) {
+                try {
+                    fill(mount, files.get(), service);
+                } catch (IOException | InvalidPathException e) {
+                    throw failure(mount, e);
+                }
+            }
+        }
+    }
+
+    /// Engines before 23 ignore `createMountpoint`.
+private static void createSource(Mount mount) throws IOException {
+if (mount.createMountpoint() && mount.source().startsWith("/") && Files.notExists(Path.of(mount.source()))) {
+Files.setAttribute(Files.createDirectories(Path.of(mount.source())), "unix:mode", 0755);
+}
+}
+
+private static Optional<ProjectMount> find(ContainerSpec spec, Mount mount) {
+        return spec.projectMounts().stream()
+                .filter(each -> each.source().equals(mount.source()))
+                .findFirst();
+    }
+
+    private Path fill(Mount mount, ProjectMount files, String service)
+            throws IOException, InterruptedException {
+        Path data =
+                engine.volumes()
+                        .create(
+                                mount.source(),
+                                mount.volume() == null ? Map.of() : mount.volume().labels(),
+                                Map.of())
+                        .mountpoint();
+        return locks.with(
+                mount.source(),
+                () -> {
+                    var volume = new ProjectVolume(data, layers, clock);
+                    volume.provide(files, service);
+                    volume.createIfMissing(subpath(mount));
+                    return data;
+                });
+    }
+
+    private static String subpath(Mount mount) {
+        return mount.volume() == null ? "" : mount.volume().subpath();
+    }
+
+    private boolean supportsSubpaths() throws InterruptedException {
+        String version = engine.facts().apiVersion();
+        return Integer.parseInt(version.substring(version.indexOf('.') + 1)) >= SUBPATH_API;
+    }
+
+    /// For engines before 26. The volume itself is mounted too, because moves, backups and pruning ask the engine which containers use it.
+    static List<Mount> asBind(Mount mount, Path data) throws IOException {
+        Path source = data.resolve(subpath(mount)).toRealPath();
+        if (!source.startsWith(data.toRealPath())) {
+            throw new IOException(subpath(mount) + " is a link out of the volume");
+        }
+        return List.of(
+                Mount.of("bind", source.toString(), mount.target(), mount.readOnly()),
+                Mount.of("tmpfs", "", HIDDEN, false)
+                        .withTmpfs(new Mount.TmpfsOptions(0, 0700, List.of())),
+                Mount.of(
+                        "volume",
+                        mount.source(),
+                        HIDDEN + "/" + mount.source() + (mount.readOnly() ? ".ro" : ".rw"),
+                        mount.readOnly()));
+    }
+
+    private Path unpack(String image) throws IOException, InterruptedException {
+        Path version = directory.resolve(Sha256.ofText(image));
+        Path content = version.resolve(ProjectMount.CONTENT);
+        return locks.with(
+                version.toString(),
+                () -> {
+                    if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
+                        try (var staging = new Staging(version.resolve("staging"));
+                                InputStream layer = layers.open(image)) {
+                            staging.unpack(layer);
+                            staging.publish(content);
+                        }
+                    }
+                    if (Files.isSymbolicLink(content)) {
+                        throw new IOException("the shipped content is a link");
+                    }
+                    lastUsed.put(version, clock.instant());
+                    return content;
+                });
+    }
+
+    /// Deletes the unpacked versions that no container mounts. They can be unpacked again from their images.
+    public void collect() throws IOException, InterruptedException {
+        if (Files.notExists(directory)) {
+            return;
+        }
+        List<Path> idle;
+        try (Stream<Path> versions = Files.list(directory)) {
+            idle = versions.filter(this::isIdle).toList();
+        }
+        Set<String> mounted = idle.isEmpty() ? Set.of() : engine.volumes().bindSources();
+        for (Path version : idle) {
+            locks.with(
+                    version.toString(),
+                    () -> {
+                        if (mounted.contains(version.resolve(ProjectMount.CONTENT).toString())) {
+                            lastUsed.put(version, clock.instant());
+                        } else if (isIdle(version)) {
+                            // renamed first, so that a partly deleted version is never mounted
+                            Staging.delete(Files.move(version, directory.resolve(RandomId.next())));
+                            lastUsed.remove(version);
+                        }
+                        return true;
+                    });
+        }
+    }
+
+    private boolean isIdle(Path version) {
+        return lastUsed.getOrDefault(version, Instant.EPOCH).plus(GRACE).isBefore(clock.instant());
+    }
+
+    private static BeltException failure(Mount mount, Exception cause) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("providing " + mount.source());
+        }
+        return new BeltException.OperationFailed(
+                AgentProblem.VOLUME_COPY,
+                "cannot provide the project's files for "
+                        + mount.target()
+                        + ": "
+                        + FileFailure.reason(cause),
+                cause);
+    }
+}

@@ -1,0 +1,146 @@
+package belt.agent.bind;
+
+import belt.core.AtomicFile;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
+import belt.model.ProjectMount;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.stream.Stream;
+
+/// A volume that replaces a writable bind. Containers see only its entry `content`, which appears atomically when the volume is seeded. The record
+/// of shipped files is in the volume too, so that it follows moves and restores. Callers serialize its use.
+///
+/// @param data the volume's data directory
+record ProjectVolume(Path data, Layers layers, InstantSource clock) {
+    private static final RecordCodec<Shipped> CODEC = RecordCodec.of(Shipped.class);
+    private static final int MAX_SERVICES = 200;
+
+    /// @param image the version that was applied last; empty during an update
+    /// @param pending the entries of an update that has not finished
+    /// @param services the version with which each service last started, the most recent last
+    public record Shipped(
+            String image,
+            List<TreeEntry> entries,
+            List<TreeEntry> pending,
+            List<Started> services) {}
+
+    public record Started(String service, String image) {}
+
+    /// Seeds or updates the volume. A service that merely restarts does not undo the newer version of another service.
+    void provide(ProjectMount mount, String service) throws IOException, InterruptedException {
+        Path content = data.resolve(ProjectMount.CONTENT);
+        var started = new Started(service, mount.image());
+        if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
+            try (Staging staging = staging()) {
+                unpack(mount, staging);
+                staging.publish(content);
+                save(new Shipped(mount.image(), staging.entries(), List.of(), List.of(started)));
+            }
+            return;
+        }
+        if (mount.seedOnly()) {
+            return;
+        }
+        Shipped last = load();
+        if (last.pending().isEmpty() && last.services().contains(started)) {
+            return;
+        }
+        List<TreeEntry> entries =
+                last.image().equals(mount.image()) ? last.entries() : update(mount, last);
+        Stream<Started> others =
+                last.services().stream()
+                        .skip(last.services().size() < MAX_SERVICES ? 0 : 1)
+                        .filter(each -> !each.service().equals(service));
+        save(
+                new Shipped(
+                        mount.image(),
+                        entries,
+                        List.of(),
+                        Stream.concat(others, Stream.of(started)).toList()));
+    }
+
+    private List<TreeEntry> update(ProjectMount mount, Shipped last)
+            throws IOException, InterruptedException {
+        try (Staging staging = staging()) {
+            unpack(mount, staging);
+            staging.sync();
+            NavigableMap<String, TreeEntry> before = applied(last);
+            save(new Shipped("", List.copyOf(before.values()), staging.entries(), last.services()));
+            new TreeUpdate(
+                            new ConfinedTree(data),
+                            staging,
+                            data.resolve("replaced").resolve(clock.instant().toString()))
+                    .apply(before);
+            staging.sync();
+            return staging.entries();
+        }
+    }
+
+    /// The shipped entries, including the part of an interrupted update that took effect.
+    private NavigableMap<String, TreeEntry> applied(Shipped last) throws IOException {
+        NavigableMap<String, TreeEntry> entries = TreeUpdate.byPath(last.entries());
+        if (!last.pending().isEmpty()) {
+            var tree = new ConfinedTree(data);
+            var pending = new HashSet<>(last.pending());
+            for (TreeEntry entry : last.entries()) {
+                if (!pending.contains(entry) && tree.find(entry.path()).isEmpty()) {
+                    entries.remove(entry.path());
+                }
+            }
+            for (TreeEntry entry : pending) {
+                if (tree.content(entry.path()).equals(entry.content())) {
+                    entries.put(entry.path(), entry);
+                }
+            }
+        }
+        return entries;
+    }
+
+    /// Creates a directory for a nested bind unless the path exists.
+    void createIfMissing(String subpath) throws IOException {
+        var tree = new ConfinedTree(data);
+        for (String path : ConfinedTree.parents(subpath + "/")) {
+            if (tree.find(path).isEmpty()) {
+                try (Staging staging = staging()) {
+                    tree.moveIn(staging.emptyDirectory(), path);
+                }
+            }
+        }
+    }
+
+    /// Outside the data directory, so that a volume counts as empty until it is seeded.
+    private Staging staging() throws IOException {
+        return new Staging(data.resolveSibling("belt-staging"));
+    }
+
+    private void unpack(ProjectMount mount, Staging staging)
+            throws IOException, InterruptedException {
+        if (!mount.image().isEmpty()) {
+            try (InputStream layer = layers.open(mount.image())) {
+                staging.unpack(layer);
+            }
+        }
+    }
+
+    private Shipped load() throws IOException {
+        try {
+            return CODEC.decode(Files.readAllBytes(data.resolve("shipped")));
+        } catch (NoSuchFileException | MalformedException _) {
+            // every existing file then counts as written by a container
+            return new Shipped("", List.of(), List.of(), List.of());
+        }
+    }
+
+    private void save(Shipped shipped) throws IOException {
+        AtomicFile.of(data.resolve("shipped")).write(CODEC.encode(shipped));
+    }
+}

@@ -1,0 +1,142 @@
+package belt.agent.bind;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.agent.testing.PrivateEngine;
+import belt.engine.NewContainer;
+import belt.model.ContainerSpec;
+import belt.model.Mount;
+import belt.model.ProjectMount;
+import belt.model.Resources;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/// What containers of a real engine see.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ProjectFilesIT {
+    private final FakeLayers layers = new FakeLayers(1000, 3_000_000);
+    private PrivateEngine docker;
+    private Path unpacked;
+
+    @BeforeAll
+    void start() throws Exception {
+        Path folder = Files.createTempDirectory("belt-bind");
+        docker = PrivateEngine.start(folder);
+        unpacked = folder.resolve("files");
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        if (docker != null) {
+            docker.stop();
+        }
+    }
+
+    private ProjectFiles restartedAgent() {
+        return new ProjectFiles(docker.engine, unpacked, layers, Clock.systemUTC());
+    }
+
+    private String run(String name, String script, List<Mount> mounts, ProjectMount... files)
+            throws Exception {
+        ContainerSpec spec =
+                ContainerSpec.builder()
+                        .image("busybox:local")
+                        .args(List.of("sh", "-c", script))
+                        .mounts(mounts)
+                        .projectMounts(List.of(files))
+                        .build();
+        docker.engine.create(
+                new NewContainer(
+                        name,
+                        spec.change().mounts(restartedAgent().prepare(spec, "web")).build(),
+                        Map.of(),
+                        Resources.NONE,
+                        null,
+                        List.of(),
+                        "none"));
+        restartedAgent().update(spec, "web");
+        return docker.docker("start", "-a", name);
+    }
+
+    private static Mount volume(String name, String subpath, String target) {
+        return Mount.of("volume", name, target, false)
+                .withVolume(new Mount.VolumeOptions(true, Map.of(), "", Map.of(), subpath));
+    }
+
+    @Test
+    void mountsReadOnlyFilesUntilTheirLastContainerIsGone() throws Exception {
+        assertThat(
+                        run(
+                                        "site",
+                                        "cat /site/link; echo; busybox stat -c %u:%g:%a /site/a /site/empty; echo > /site/a || echo read-only",
+                                        List.of(Mount.of("bind", "./site", "/site", true)),
+                                        new ProjectMount(
+                                                "./site",
+                                                layers.add("", "/a=text", "/empty", "/link>a"),
+                                                false))
+                                .lines())
+                .containsExactly("text", "1000:3000000:750", "1000:3000000:750", "read-only");
+        restartedAgent().collect();
+        assertThat(docker.docker("start", "-a", "site")).startsWith("text");
+        docker.docker("rm", "site");
+        restartedAgent().collect();
+        assertThat(unpacked).isEmptyDirectory();
+    }
+
+    @Test
+    void sharesNestedDataAndUpdatesASingleFile() throws Exception {
+        var data = new ProjectMount("data", "", true);
+        Mount file = volume("file", "content", "/app.conf");
+        run(
+                "writer",
+                "echo row > /db/table",
+                List.of(volume("data", "content/a/db", "/db"), file),
+                data,
+                new ProjectMount("file", layers.add("=one"), false));
+        Mount all = volume("data", "content", "/all");
+        assertThat(
+                        run(
+                                        "reader",
+                                        "ls -A /all; cat /all/a/db/table /app.conf",
+                                        List.of(all, file),
+                                        data,
+                                        new ProjectMount("file", layers.add("=two"), false))
+                                .lines())
+                .containsExactly("a", "row", "two");
+
+        List<Mount> withoutSubpaths =
+                ProjectFiles.asBind(
+                        all, docker.engine.volumes().find("data").orElseThrow().mountpoint());
+        assertThat(run("older", "cat /all/a/db/table", withoutSubpaths).lines())
+                .containsExactly("row");
+        assertThat(docker.docker("ps", "-a", "-f", "volume=data")).contains("older");
+    }
+
+    @Test
+    void createsAMissingNodeDirectory() throws Exception {
+        Path missing = unpacked.resolveSibling("srv/data");
+        run(
+                "host",
+                "echo row > /data/table",
+                List.of(
+                        new Mount(
+                                "bind",
+                                missing.toString(),
+                                "/data",
+                                false,
+                                "",
+                                "",
+                                false,
+                                true,
+                                null,
+                                null)));
+        assertThat(missing.resolve("table")).hasContent("row");
+    }
+}

@@ -1,0 +1,128 @@
+package belt.agent.bind;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.model.ProjectMount;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProjectVolumeTest {
+    @TempDir private Path folder;
+    private Path data;
+    private Path content;
+    private FakeLayers layers;
+
+    @BeforeEach
+    void createVolume() throws IOException {
+        data = Files.createDirectory(folder.resolve("_data"));
+        content = data.resolve("content");
+        layers =
+                new FakeLayers(
+                        (int) Files.getAttribute(data, "unix:uid"),
+                        (int) Files.getAttribute(data, "unix:gid"));
+    }
+
+    private void start(String service, String image, boolean seedOnly) throws Exception {
+        new ProjectVolume(data, layers, InstantSource.fixed(Instant.EPOCH))
+                .provide(new ProjectMount("v", image, seedOnly), service);
+    }
+
+    @Test
+    void seedsOnceAndCompletelyOrNotAtAll() throws Exception {
+        String seed = layers.add("", "/a=1", "/b=2");
+        var broken =
+                new ProjectVolume(
+                        data,
+                        image -> new ByteArrayInputStream(layers.open(image).readNBytes(1600)),
+                        Clock.systemUTC());
+        assertThatThrownBy(() -> broken.provide(new ProjectMount("v", seed, true), "db"))
+                .isInstanceOf(IOException.class);
+        assertThat(data).isEmptyDirectory();
+        Files.createDirectories(folder.resolve("belt-staging/content/leftover"));
+        start("db", seed, true);
+        Files.delete(content.resolve("a"));
+        Files.delete(content.resolve("b"));
+        start("db", layers.add("", "/a=3"), true);
+        assertThat(content).isEmptyDirectory();
+    }
+
+    @Test
+    void updatesAndRollsBackWithoutLosingWrites() throws Exception {
+        String first =
+                layers.add(
+                        "",
+                        "/page=1",
+                        "/state=1",
+                        "/both=1",
+                        "/app.db=1",
+                        "/old",
+                        "/old/gone=1",
+                        "/old/edited=1");
+        start("web", first, false);
+        for (String file : List.of("state", "both", "app.db", "old/edited", "upload")) {
+            Files.writeString(content.resolve(file), "written");
+        }
+        start(
+                "web",
+                layers.add("", "/page=2", "/state=1", "/both=2", "/app.db=2", "/app.db-wal=2"),
+                false);
+        assertThat(content.resolve("page")).hasContent("2");
+        assertThat(content.resolve("both")).hasContent("2");
+        assertThat(data.resolve("replaced/" + Instant.EPOCH + "/content/both"))
+                .hasContent("written");
+        assertThat(content.resolve("old/gone")).doesNotExist();
+        assertThat(content.resolve("app.db-wal")).doesNotExist();
+        assertThat(List.of("state", "app.db", "old/edited", "upload"))
+                .allSatisfy(file -> assertThat(content.resolve(file)).hasContent("written"));
+        start("web", first, false);
+        assertThat(content.resolve("page")).hasContent("1");
+        assertThat(content.resolve("upload")).hasContent("written");
+    }
+
+    @Test
+    void aRestartDoesNotUndoTheUpdateOfAnotherService() throws Exception {
+        String first = layers.add("=1");
+        start("worker", first, false);
+        start("web", layers.add("=2"), false);
+        start("worker", first, false);
+        assertThat(content).hasContent("2");
+    }
+
+    @Test
+    void rollsBackAnInterruptedUpdate() throws Exception {
+        String first = layers.add("", "/a=1", "/b=1", "/z=1");
+        start("web", first, false);
+        Files.writeString(content.resolve("z"), "written");
+        Files.writeString(data.resolve("replaced"), "makes the update fail at z");
+        assertThatThrownBy(() -> start("web", layers.add("", "/a=2", "/c=2", "/z=2"), false))
+                .isInstanceOf(IOException.class);
+        assertThat(content.resolve("a")).hasContent("2");
+        start("web", first, false);
+        assertThat(content.resolve("a")).hasContent("1");
+        assertThat(content.resolve("b")).hasContent("1");
+        assertThat(content.resolve("c")).doesNotExist();
+        assertThat(content.resolve("z")).hasContent("written");
+    }
+
+    @Test
+    void neverWritesThroughALink() throws Exception {
+        Path outside = Files.createDirectory(folder.resolve("outside"));
+        assertThatThrownBy(() -> start("web", layers.add("", "/dir>" + outside, "/dir/a=1"), false))
+                .isInstanceOf(IOException.class);
+        start("web", "", true);
+        Files.createSymbolicLink(content.resolve("dir"), outside);
+        start("web", layers.add("", "/dir", "/dir/a=1"), false);
+        assertThat(content.resolve("dir/a")).hasContent("1");
+        assertThat(outside).isEmptyDirectory();
+    }
+}

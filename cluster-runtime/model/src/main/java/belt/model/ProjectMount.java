@@ -1,0 +1,22 @@
+package belt.model;
+
+/// Files of a Compose project that a node puts into the source of a mount before the container starts.
+///
+/// @param source the {@link Mount#source} that gets the files: a volume's name, or the relative path of a read-only bind
+/// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
+/// @param seedOnly whether a volume gets the files only once, rather than with each new version
+public record ProjectMount(String source, String image, boolean seedOnly) {
+    /// The name of the bound file or directory, both in the layer and in a volume.
+    public static final String CONTENT = "content";
+
+    /// The feature of the nodes that support this; see {@link ContainerFeatures}.
+    public static final String FEATURE = "container.projectMounts";
+
+    /// Follows the stack's name in the name of a volume that replaces a bind.
+    public static final String VOLUME_INFIX = "_bind-";
+
+    /// Whether a volume replaces a bind mount.
+    public static boolean isVolume(String name) {
+        return name.matches(".*" + VOLUME_INFIX + "(files|data|host)-.+");
+    }
+}

@@ -1,0 +1,45 @@
+package belt.operations.applications.bind;
+
+import belt.core.BeltException;
+import belt.model.Mount;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// A bind mount in a compose file.
+///
+/// @param place how messages refer to it
+/// @param mount with an absolute source
+/// @param project the project directory
+/// @param local whether the source is on the operator's machine rather than on the nodes
+/// @param declared the kind that the file states; null if none
+public record Bind(
+        String service,
+        String place,
+        Mount mount,
+        Path project,
+        boolean local,
+        @Nullable BindKind declared) {
+    Path source() {
+        return Path.of(mount.source()).normalize();
+    }
+
+    boolean overlaps(Path path) {
+        return source().startsWith(path) || path.startsWith(source());
+    }
+
+    /// Where the container sees a path at or below the source.
+    String targetOf(Path path) {
+        return Path.of(mount.target()).resolve(source().relativize(path)).toString();
+    }
+
+    /// A path as a compose file would spell it, which is the same in every checkout.
+    String relative(Path path) {
+        Path relative = project.relativize(path);
+        return relative.startsWith("..") ? relative.toString() : "./" + relative;
+    }
+
+    BeltException invalid(BindProblem problem, Path path, String reason) {
+        return new BeltException.InvalidInput(
+                problem, place + ": " + relative(path) + " " + reason);
+    }
+}

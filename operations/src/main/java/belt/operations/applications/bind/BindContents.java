@@ -1,0 +1,194 @@
+package belt.operations.applications.bind;
+
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what a deployment ships for each source, and reads each source at most once.
+final class BindContents {
+    private final String stack;
+    private final Map<String, ServiceSpec> services;
+    private final List<Bind> binds;
+    private final VolumeLayout layout;
+    private final BindState state;
+    private final Consumer<String> notices;
+    private final Map<Path, ProjectMount> mounts = new HashMap<>();
+    private final List<BindPlan.Source> sources = new ArrayList<>();
+
+    BindContents(
+            String stack,
+            Map<String, ServiceSpec> services,
+            List<Bind> binds,
+            VolumeLayout layout,
+            BindState state,
+            Consumer<String> notices) {
+        this.stack = stack;
+        this.services = services;
+        this.binds = binds;
+        this.layout = layout;
+        this.state = state;
+        this.notices = notices;
+    }
+
+    List<BindPlan.Source> sources() {
+        return List.copyOf(sources);
+    }
+
+    /// Compose would create a directory in place of a missing file, which no application expects.
+    void requireSource(Bind bind) {
+        boolean inCluster =
+                layout.findEnclosing(bind.source())
+                        .map(layout::at)
+                        .filter(volume ->
+                                volume.kind() == BindKind.DATA
+                                        && state.volumes().contains(volume.name()))
+                        .isPresent();
+        boolean required =
+                bind.declared() == null
+                        ? BindHeuristics.namesFile(bind) && !inCluster
+                        : bind.declared() == BindKind.FILES;
+        if (required && Files.notExists(bind.source())) {
+            throw bind.invalid(BindProblem.MISSING, bind.source(), "does not exist")
+                    .withDetail(
+                            "if it is a data directory, create it or set x-belt: {bind: data} on the mount");
+        }
+    }
+
+    ProjectMount readOnly(Bind bind) {
+        return mounts.computeIfAbsent(
+                bind.source(),
+                root -> {
+                    String path = bind.relative(root);
+                    BindImage image = read(bind, root, false);
+                    var mount = new ProjectMount(path, image.reference(), false);
+                    if (Files.notExists(root) && layout.below(root).isEmpty()) {
+                        ServiceSpec live = state.services().get(bind.service());
+                        if (live != null
+                                && live.container().projectMounts().stream()
+                                        .anyMatch(each ->
+                                                each.source().equals(path)
+                                                        && !each.equals(mount))) {
+                            throw bind.invalid(
+                                    BindProblem.MISSING,
+                                    root,
+                                    "does not exist, but the running service has files from it");
+                        }
+                        notices.accept(path + " does not exist, so an empty directory is mounted");
+                    }
+                    sources.add(
+                            new BindPlan.Source(
+                                    path, "files, shipped read-only to the nodes", image));
+                    return mount;
+                });
+    }
+
+    ProjectMount volume(Bind user, Path path) {
+        return mounts.computeIfAbsent(
+                path,
+                root -> {
+                    List<Bind> same =
+                            binds.stream().filter(each -> each.source().equals(root)).toList();
+                    Bind bind = same.isEmpty() ? user : same.getFirst();
+                    BindVolume volume = layout.at(root);
+                    return VolumeLayout.findDeclared(same).orElse(volume.kind()) == BindKind.DATA
+                            ? data(bind, root, volume.name())
+                            : files(bind, root, volume.name());
+                });
+    }
+
+    private ProjectMount files(Bind bind, Path root, String volume) {
+        String path = bind.relative(root);
+        if (Files.notExists(root)
+                || (bind.declared() == null
+                        && Files.isDirectory(root)
+                        && BindHeuristics.isEmpty(root))) {
+            notices.accept(
+                    path
+                            + " is missing or empty in this checkout, so volume "
+                            + volume
+                            + " keeps its files");
+            return state.findDeployed(volume).orElse(new ProjectMount(volume, "", true));
+        }
+        BindImage image = read(bind, root, false);
+        sources.add(
+                new BindPlan.Source(
+                        path,
+                        "files, shipped to volume "
+                                + volume
+                                + ", which keeps what containers write"
+                                + (state.volumes().contains(volume)
+                                        ? ""
+                                        : " (with :ro it needs no volume)"),
+                        image));
+        return new ProjectMount(volume, image.reference(), false);
+    }
+
+    private ProjectMount data(Bind bind, Path root, String volume) {
+        String path = bind.relative(root);
+        String description = "data in volume " + volume;
+        Optional<ProjectMount> deployed = state.findDeployed(volume);
+        if (deployed.isPresent() || state.populated().contains(volume)) {
+            if (bind.declared() == null && !BindHeuristics.isEmpty(root)) {
+                notices.accept(
+                        path
+                                + " is data, so local changes are not shipped. Set x-belt: {bind: data} on the mount to confirm this, or {bind: files} to ship them");
+            }
+            sources.add(new BindPlan.Source(path, description + ", never overwritten", null));
+            return new ProjectMount(volume, deployed.map(ProjectMount::image).orElse(""), true);
+        }
+        BindImage seed =
+                Files.notExists(root, LinkOption.NOFOLLOW_LINKS) && layout.below(root).isEmpty()
+                        ? null
+                        : read(bind, root, true);
+        sources.add(
+                new BindPlan.Source(
+                        path,
+                        description + (seed == null ? ", starts empty" : ", seeded once"),
+                        seed));
+        return new ProjectMount(volume, seed == null ? "" : seed.reference(), true);
+    }
+
+    /// The paths below a bind's source that other mounts of its service hide, such as `node_modules`.
+    Stream<Path> hiddenIn(Bind bind) {
+        Path target = Path.of(bind.mount().target()).normalize();
+        return Objects.requireNonNull(services.get(bind.service())).container().mounts().stream()
+                .map(mount -> Path.of(mount.target()).normalize())
+                .filter(other -> other.startsWith(target) && !other.equals(target))
+                .map(other -> bind.source().resolve(target.relativize(other)));
+    }
+
+    private BindImage read(Bind bind, Path root, boolean data) {
+        var covered = new HashSet<>(layout.below(root));
+        hiddenIn(bind)
+                .filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                .filter(path ->
+                        binds.stream()
+                                .filter(each -> each.overlaps(path))
+                                .allMatch(each -> hiddenIn(each).anyMatch(path::startsWith)))
+                .forEach(covered::add);
+        var tree = new SourceTree(bind, root, covered, data);
+        if (!tree.omitted().isEmpty()) {
+            notices.accept(
+                    "not shipped: "
+                            + tree.omitted().stream().sorted().collect(Collectors.joining(", ")));
+        }
+        if (!root.startsWith(bind.project())) {
+            notices.accept(
+                    bind.relative(root)
+                            + " is outside the project directory, and is shipped to the cluster");
+        }
+        return new BindImage(stack, bind, root, tree);
+    }
+}

@@ -1,0 +1,123 @@
+package belt.operations.applications.bind;
+
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.Sha256;
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarOutput;
+import belt.model.image.ClusterImage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.util.HexFormat;
+import java.util.Map;
+
+/// The files of a bind as a cluster image with one layer. Its digest depends on names, content, modes and owners, but not on times.
+public final class BindImage {
+    private final Bind bind;
+    private final Path root;
+    private final SourceTree tree;
+    private final Layer layer;
+    private final ClusterImage image;
+
+    private record Layer(String digest, long sizeBytes) {}
+
+    /// Reads all files once.
+    BindImage(String stack, Bind bind, Path root, SourceTree tree) {
+        this.bind = bind;
+        this.root = root;
+        this.tree = tree;
+        try {
+            layer = writeLayer(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw bind.invalid(
+                    BindProblem.UNREADABLE, root, "cannot be read: " + FileFailure.reason(e));
+        }
+        String digest = Sha256.ofBytes(config());
+        image =
+                new ClusterImage(
+                        "files/" + Sha256.ofText(stack + bind.relative(root)).substring(0, 12),
+                        digest.substring(0, ClusterImage.BUILD_TAG_DIGITS),
+                        "sha256:" + digest);
+    }
+
+    public ClusterImage image() {
+        return image;
+    }
+
+    String reference() {
+        return image.name() + "@" + image.digest();
+    }
+
+    /// Writes the image in the format of `docker save`.
+    ///
+    /// @throws BeltException.InvalidInput if the files have changed since they were first read
+    public void writeTo(OutputStream out) throws IOException {
+        var tar = new TarOutput(out);
+        tar.file("config.json", config());
+        tar.file(
+                "layer.tar",
+                layer.sizeBytes(),
+                content -> {
+                    if (!writeLayer(content).equals(layer)) {
+                        throw changed(root);
+                    }
+                });
+        tar.file(
+                "manifest.json",
+                "[{\"Config\":\"config.json\",\"Layers\":[\"layer.tar\"]}]"
+                        .getBytes(StandardCharsets.UTF_8));
+        tar.finish();
+    }
+
+    private byte[] config() {
+        return "{\"architecture\":\"any\",\"os\":\"linux\",\"rootfs\":{\"type\":\"layers\",\"diff_ids\":[\"sha256:%s\"]}}"
+                .formatted(layer.digest())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private Layer writeLayer(OutputStream out) throws IOException {
+        var measured =
+                new DigestOutputStream(out, Sha256.algorithm()) {
+                    private long count;
+
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) throws IOException {
+                        super.write(bytes, offset, length);
+                        count += length;
+                    }
+                };
+        var tar = new TarOutput(measured);
+        for (Map.Entry<Path, TarEntry> each : tree.entries().entrySet()) {
+            try (InputStream content = open(each.getKey(), each.getValue().sizeBytes())) {
+                tar.copyWithOwner(each.getValue(), content);
+            }
+        }
+        tar.finish();
+        return new Layer(
+                HexFormat.of().formatHex(measured.getMessageDigest().digest()), measured.count);
+    }
+
+    private InputStream open(Path file, long sizeBytes) {
+        if (sizeBytes == 0) {
+            return InputStream.nullInputStream();
+        }
+        try {
+            if (Files.size(file) != sizeBytes) {
+                throw changed(file);
+            }
+            return Files.newInputStream(file);
+        } catch (IOException e) {
+            throw bind.invalid(
+                    BindProblem.UNREADABLE, file, "cannot be read: " + FileFailure.reason(e));
+        }
+    }
+
+    private BeltException changed(Path path) {
+        return bind.invalid(BindProblem.UNREADABLE, path, "has changed since the plan was made");
+    }
+}

@@ -1,0 +1,242 @@
+package belt.operations.applications.bind;
+
+import belt.core.ClaimLabel;
+import belt.model.Mount;
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Rewrites the bind mounts of services. Used once.
+final class BindPlanner {
+    private final String stack;
+    private final Map<String, String> labels;
+    private final Map<String, ServiceSpec> services;
+    private final List<Bind> binds;
+    private final List<Bind> shipped;
+    private final BindState state;
+    private final VolumeLayout layout;
+    private final BindContents contents;
+    private final Set<String> notices = new LinkedHashSet<>();
+
+    BindPlanner(
+            String stack,
+            Map<String, String> labels,
+            Map<String, ServiceSpec> services,
+            List<Bind> binds,
+            BindState state) {
+        this.stack = stack;
+        this.labels = labels;
+        this.services = new LinkedHashMap<>(services);
+        this.binds = binds;
+        this.state = state;
+        shipped =
+                binds.stream()
+                        .filter(bind -> bind.local() && findNodePath(bind).isEmpty())
+                        .toList();
+        layout = new VolumeLayout(stack, shipped, state);
+        contents = new BindContents(stack, services, shipped, layout, state, notices::add);
+    }
+
+    BindPlan plan() {
+        for (Bind bind : binds) {
+            Optional<String> nodePath = findNodePath(bind);
+            if (shipped.contains(bind)) {
+                ship(bind);
+            } else if (nodePath.isEmpty()) {
+                createOnNode(bind);
+            } else if (bind.local()) {
+                replace(bind, List.of(bind.mount().withSource(nodePath.get())));
+                notices.add(
+                        "%s is not shipped, because containers already use %s on the nodes. Set x-belt: {bind: host} on the mount to confirm this, or {bind: files} to ship it"
+                                .formatted(bind.relative(bind.source()), nodePath.get()));
+            }
+        }
+        return new BindPlan(services, contents.sources(), List.copyOf(notices));
+    }
+
+    /// The path on the nodes, if this bind or one that contains it already works there.
+    private Optional<String> findNodePath(Bind bind) {
+        if (bind.declared() != null) {
+            return Optional.empty();
+        }
+        return binds.stream()
+                .filter(outer ->
+                        outer.equals(bind)
+                                || (bind.local()
+                                        && outer.local()
+                                        && outer.declared() == null
+                                        && bind.source().startsWith(outer.source())))
+                .flatMap(outer ->
+                        state
+                                .findNodeMount(outer)
+                                .map(Mount::source)
+                                .or(() ->
+                                        Optional.of(outer.mount().source())
+                                                .filter(path ->
+                                                        outer.local()
+                                                                && state.nodePaths().contains(path)
+                                                                && !hasVolume(outer)))
+                                .map(path ->
+                                        Path.of(path)
+                                                .resolve(outer.source().relativize(bind.source()))
+                                                .toString())
+                                .stream())
+                .findFirst();
+    }
+
+    private boolean hasVolume(Bind bind) {
+        return state.volumes().stream()
+                .flatMap(name -> BindVolume.find(stack, name).stream())
+                .anyMatch(volume ->
+                        volume.kind() != BindKind.HOST
+                                && bind.source()
+                                        .startsWith(
+                                                bind.project().resolve(volume.path()).normalize()));
+    }
+
+    /// A claim without a volume keeps the tasks that share a directory on the node that has it.
+    private void createOnNode(Bind bind) {
+        Mount mount = bind.mount();
+        if (BindHeuristics.namesFile(bind)) {
+            notices.add(
+                    mount.source()
+                            + " is a path on the nodes and is not shipped; it must exist there");
+            return;
+        }
+        replace(
+                bind,
+                List.of(
+                        new Mount(
+                                mount.type(),
+                                mount.source(),
+                                mount.target(),
+                                mount.readOnly(),
+                                mount.consistency(),
+                                mount.propagation(),
+                                mount.nonRecursive(),
+                                /* createMountpoint= */ true,
+                                null,
+                                null)));
+        binds.stream()
+                .filter(other ->
+                        !other.local()
+                                && !other.mount().readOnly()
+                                && bind.overlaps(other.source()))
+                .forEach(other ->
+                        claim(
+                                bind,
+                                new BindVolume(
+                                        stack,
+                                        BindKind.HOST,
+                                        Path.of("/").relativize(other.source()))));
+        notices.add(
+                mount.source()
+                        + " is a path on the node and is not shipped; it is created if it is missing. If a node already has it, add a placement constraint for that node");
+    }
+
+    private void ship(Bind bind) {
+        Path source = bind.source();
+        contents.requireSource(bind);
+        var mounts = new ArrayList<Mount>();
+        mounts.add(
+                layout.findEnclosing(source)
+                        .map(root -> volume(bind, root, source))
+                        .orElseGet(() ->
+                                Mount.of(
+                                        "bind",
+                                        attach(bind, contents.readOnly(bind)),
+                                        bind.mount().target(),
+                                        true)));
+        layout.below(source).stream()
+                .filter(root -> contents.hiddenIn(bind).noneMatch(root::startsWith))
+                .forEach(root -> mounts.add(volume(bind, root, root)));
+        replace(bind, mounts);
+    }
+
+    private Mount volume(Bind bind, Path root, Path path) {
+        claim(bind, layout.at(root));
+        String subpath = Path.of(ProjectMount.CONTENT).resolve(root.relativize(path)).toString();
+        return Mount.of(
+                        "volume",
+                        attach(bind, contents.volume(bind, root)),
+                        bind.targetOf(path),
+                        bind.mount().readOnly())
+                .withVolume(
+                        new Mount.VolumeOptions(/* noCopy= */ true, labels, "", Map.of(), subpath));
+    }
+
+    private void claim(Bind bind, BindVolume volume) {
+        change(
+                bind,
+                spec -> {
+                    var volumes = new ServiceVolumes(spec);
+                    boolean replicas = volumes.maxTasks() > 1;
+                    if (volumes.isGlobal()
+                            || (replicas && spec.task().placement().maxReplicas() > 0)) {
+                        notices.add(
+                                "%s runs on several nodes, and each node keeps its own changes to %s"
+                                        .formatted(spec.name(), bind.mount().target()));
+                        return spec;
+                    }
+                    // replicas share a bind, as they do under Compose
+                    return withListed(
+                            replicas ? withListed(spec, ClaimLabel.OVERLAP, volume) : spec,
+                            ClaimLabel.NAME,
+                            volume);
+                });
+    }
+
+    private static ServiceSpec withListed(ServiceSpec spec, String label, BindVolume volume) {
+        return spec.withLabel(
+                label,
+                Stream.of((spec.labels().getOrDefault(label, "") + "," + volume.name()).split(","))
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(",")));
+    }
+
+    /// @return the source for the mount
+    private String attach(Bind bind, ProjectMount files) {
+        change(
+                bind,
+                spec ->
+                        spec.changeContainer(container ->
+                                container.projectMounts(
+                                        Stream.concat(
+                                                        spec.container().projectMounts().stream(),
+                                                        Stream.of(files))
+                                                .distinct()
+                                                .toList())));
+        return files.source();
+    }
+
+    private void replace(Bind bind, List<Mount> mounts) {
+        change(
+                bind,
+                spec ->
+                        spec.changeContainer(container ->
+                                container.mounts(
+                                        spec.container().mounts().stream()
+                                                .flatMap(mount ->
+                                                        mount.equals(bind.mount())
+                                                                ? mounts.stream()
+                                                                : Stream.of(mount))
+                                                .toList())));
+    }
+
+    private void change(Bind bind, UnaryOperator<ServiceSpec> change) {
+        services.computeIfPresent(bind.service(), (_, spec) -> change.apply(spec));
+    }
+}

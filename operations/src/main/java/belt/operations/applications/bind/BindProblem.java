@@ -1,0 +1,36 @@
+package belt.operations.applications.bind;
+
+import belt.core.ProblemCode;
+
+/// Reasons why the source of a bind mount cannot be shipped.
+public enum BindProblem implements ProblemCode {
+    MISSING("bind.missing", "Create the file, or correct the path in the compose file"),
+    UNREADABLE(
+            "bind.unreadable",
+            "Make the file readable, stop programs that write to it, and deploy again"),
+    TOO_LARGE(
+            "bind.too-large",
+            "Bind a smaller directory, or copy it to a node and set x-belt: {bind: host} on the mount"),
+    OLD_MANAGER(
+            "bind.old-manager",
+            "Run belt upgrade, or set x-belt: {bind: host} on a mount whose path exists on the nodes"),
+    LINK("bind.link-outside", "Replace the link with a copy, or bind its target directly");
+
+    private final String id;
+    private final String fix;
+
+    BindProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

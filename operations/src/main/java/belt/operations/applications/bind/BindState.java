@@ -1,0 +1,104 @@
+package belt.operations.applications.bind;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.model.LocalVolume;
+import belt.model.Mount;
+import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import belt.model.TaskState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What earlier deployments have made of a project's binds.
+///
+/// @param services the cluster's services by name, except those whose node paths have never worked
+/// @param volumes the names of all volumes that are claimed, mounted or have data
+/// @param populated those that a node reports to have data
+/// @param nodePaths the paths on nodes to which containers have written
+public record BindState(
+        Map<String, ServiceSpec> services,
+        Set<String> volumes,
+        Set<String> populated,
+        Set<String> nodePaths) {
+    public static final BindState EMPTY = new BindState(Map.of(), Set.of(), Set.of(), Set.of());
+
+    public static BindState read(
+            ClusterClient manager, List<ServiceSummary> live, List<Bind> binds) {
+        if (binds.isEmpty()) {
+            return EMPTY;
+        }
+        var services = new TreeMap<String, ServiceSpec>();
+        var volumes = new TreeSet<String>();
+        var populated = new HashSet<String>();
+        var paths = new HashSet<String>();
+        for (ServiceSummary service : live) {
+            service.spec().container().projectMounts().forEach(each -> volumes.add(each.source()));
+            if (binds.stream().allMatch(bind -> findNodeMount(service.spec(), bind).isEmpty())
+                    || !isRejected(manager, service)) {
+                services.put(service.name(), service.spec());
+            }
+        }
+        manager.volumes().claims().forEach(claim -> volumes.add(claim.volume()));
+        for (NodeVolumes report : manager.volumes().reported().values()) {
+            report.volumes().stream()
+                    .filter(LocalVolume::hasCurrentData)
+                    .forEach(each -> populated.add(each.name()));
+            paths.addAll(report.paths());
+        }
+        volumes.addAll(populated);
+        return new BindState(services, volumes, populated, paths);
+    }
+
+    private static boolean isRejected(ClusterClient manager, ServiceSummary service) {
+        List<TaskSummary> tasks =
+                manager.tasks().list(Map.of("service", List.of(service.id()))).stream()
+                        .filter(task ->
+                                task.spec()
+                                        .container()
+                                        .mounts()
+                                        .equals(service.spec().container().mounts()))
+                        .toList();
+        return tasks.stream().anyMatch(task -> task.state() == TaskState.REJECTED)
+                && tasks.stream()
+                        .noneMatch(task -> task.running() || !task.containerId().isEmpty());
+    }
+
+    /// The plain bind mount with which the service already runs, possibly deployed from another checkout.
+    Optional<Mount> findNodeMount(Bind bind) {
+        return Optional.ofNullable(services.get(bind.service()))
+                .flatMap(spec -> findNodeMount(spec, bind));
+    }
+
+    private static Optional<Mount> findNodeMount(ServiceSpec spec, Bind bind) {
+        String suffix = bind.relative(bind.source()).replaceFirst("^(\\.\\.?(/|$))+", "");
+        return spec.container().mounts().stream()
+                .filter(mount ->
+                        spec.name().equals(bind.service())
+                                && mount.type().equals("bind")
+                                && mount.source().startsWith("/")
+                                && !mount.createMountpoint())
+                .filter(mount ->
+                        mount.source().equals(bind.mount().source())
+                                || (bind.local()
+                                        && mount.target().equals(bind.mount().target())
+                                        && (suffix.isEmpty()
+                                                || mount.source().endsWith("/" + suffix))))
+                .findFirst();
+    }
+
+    /// What the services that mount a volume have put into it.
+    Optional<ProjectMount> findDeployed(String volume) {
+        return services.values().stream()
+                .flatMap(spec -> spec.container().projectMounts().stream())
+                .filter(each -> each.source().equals(volume))
+                .findFirst();
+    }
+}

@@ -1,0 +1,48 @@
+package belt.operations.applications.bind;
+
+import belt.model.ProjectMount;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The volume that replaces a bind. Its name encodes the path and the original kind, so both outlast the services and are the same for every checkout.
+///
+/// @param path relative to the project; for {@link BindKind#HOST}, to the node's root
+record BindVolume(String stack, BindKind kind, Path path) {
+    private static final Pattern SUFFIX =
+            Pattern.compile("(files|data|host)-((?:[A-Za-z0-9.-]|__|_(?!00)[0-9A-F]{2})+)");
+
+    static Optional<BindVolume> find(String stack, String name) {
+        String prefix = stack + ProjectMount.VOLUME_INFIX;
+        Matcher parts =
+                SUFFIX.matcher(name.startsWith(prefix) ? name.substring(prefix.length()) : "");
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String path =
+                URLDecoder.decode(
+                        parts.group(2).replace("__", "/").replace('_', '%'),
+                        StandardCharsets.UTF_8);
+        return Optional.of(
+                new BindVolume(stack, BindKind.parse(parts.group(1)), Path.of(path).normalize()));
+    }
+
+    String name() {
+        String encoded =
+                URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)
+                        .replace("_", "%5F")
+                        .replace("*", "%2A")
+                        .replace("+", "%20")
+                        .replace("%2F", "__")
+                        .replace('%', '_');
+        return stack
+                + ProjectMount.VOLUME_INFIX
+                + kind.word()
+                + "-"
+                + (encoded.isEmpty() ? "." : encoded);
+    }
+}

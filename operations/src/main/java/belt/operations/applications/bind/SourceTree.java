@@ -1,0 +1,178 @@
+package belt.operations.applications.bind;
+
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.tar.TarEntry;
+import belt.model.ProjectMount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Lists the source of a bind and checks its links and size, without reading any file.
+final class SourceTree {
+    static final long MAX_BYTES = 512L << 20;
+    static final int MAX_ENTRIES = 100_000;
+
+    private final Bind bind;
+    private final Path root;
+    private final Set<Path> covered;
+    private final boolean data;
+    private final Map<Path, TarEntry> entries = new TreeMap<>();
+    private final List<String> omitted = new ArrayList<>();
+    private long sizeBytes;
+
+    /// @param root the bind's source, or a directory above or below it
+    /// @param covered paths that other mounts cover; only their mount points are listed
+    /// @param data whether containers have created the links, which may then point anywhere
+    SourceTree(Bind bind, Path root, Set<Path> covered, boolean data) {
+        this.bind = bind;
+        this.root = root;
+        this.covered = covered;
+        this.data = data;
+        if (Files.notExists(root, LinkOption.NOFOLLOW_LINKS)) {
+            addMountPoint(root);
+        } else {
+            visit(root);
+        }
+        covered.stream().filter(path -> path.startsWith(root)).forEach(this::addMountPoint);
+    }
+
+    /// By local path, parents first.
+    Map<Path, TarEntry> entries() {
+        return entries;
+    }
+
+    List<String> omitted() {
+        return omitted;
+    }
+
+    private void visit(Path path) {
+        try {
+            Path real = path.equals(root) ? resolveRoot() : path;
+            Map<String, Object> stat =
+                    Files.readAttributes(real, "unix:mode,uid,gid,size", LinkOption.NOFOLLOW_LINKS);
+            int mode = (int) stat.getOrDefault("mode", 0);
+            TarEntry.Type type =
+                    switch (mode & 0170000) {
+                        case 0100000 -> TarEntry.Type.FILE;
+                        case 0040000 -> TarEntry.Type.DIRECTORY;
+                        case 0120000 -> TarEntry.Type.SYMBOLIC_LINK;
+                        default -> TarEntry.Type.OTHER;
+                    };
+            if (type == TarEntry.Type.OTHER) {
+                if (path.equals(root)) {
+                    throw bind.invalid(
+                            BindProblem.UNREADABLE, path, "is not a regular file or directory");
+                }
+                omitted.add(bind.relative(path));
+                return;
+            }
+            long size = type == TarEntry.Type.FILE ? (long) stat.getOrDefault("size", 0L) : 0;
+            add(
+                    path,
+                    new TarEntry(
+                            name(path),
+                            type,
+                            mode & 07777,
+                            size,
+                            Instant.EPOCH,
+                            type == TarEntry.Type.SYMBOLIC_LINK ? linkTarget(path) : "",
+                            (int) stat.getOrDefault("uid", 0),
+                            (int) stat.getOrDefault("gid", 0)));
+            if (type == TarEntry.Type.DIRECTORY) {
+                try (Stream<Path> children = Files.list(path)) {
+                    children.filter(child -> !covered.contains(child)).forEach(this::visitChild);
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw bind.invalid(
+                    BindProblem.UNREADABLE, path, "cannot be read: " + FileFailure.reason(e));
+        }
+    }
+
+    /// `.belt` holds the cluster's keys, and `.git` changes without any change to the application.
+    private void visitChild(Path path) {
+        if (path.endsWith(".belt") || (!data && path.endsWith(".git"))) {
+            omitted.add(bind.relative(path));
+        } else {
+            visit(path);
+        }
+    }
+
+    private Path resolveRoot() throws IOException {
+        Path real = root.toRealPath();
+        Path project = bind.project().toRealPath();
+        if (!real.startsWith(project)
+                && !real.equals(project.resolve(bind.project().relativize(root)).normalize())) {
+            throw outside(root, real);
+        }
+        return real;
+    }
+
+    /// Links are shipped as links, and the container resolves them.
+    private String linkTarget(Path link) throws IOException {
+        Path target = Files.readSymbolicLink(link);
+        Path resolved = link.resolveSibling(target).normalize();
+        boolean inContainer =
+                target.isAbsolute()
+                        && (resolved.startsWith(bind.mount().target())
+                                || resolved.startsWith("/dev")
+                                || Files.notExists(resolved));
+        if (!data
+                && !inContainer
+                && !resolved.startsWith(bind.project())
+                && !resolved.startsWith(root)) {
+            throw outside(link, target);
+        }
+        return target.toString();
+    }
+
+    private BeltException outside(Path link, Path target) {
+        return bind.invalid(BindProblem.LINK, link, "is a link out of the project, to " + target);
+    }
+
+    private void add(Path path, TarEntry entry) {
+        entries.put(path, entry);
+        sizeBytes += entry.sizeBytes();
+        if (sizeBytes > MAX_BYTES || entries.size() > MAX_ENTRIES) {
+            throw bind.invalid(
+                    BindProblem.TOO_LARGE,
+                    root,
+                    "exceeds the limit of %s for a bind mount, at %s"
+                            .formatted(
+                                    sizeBytes > MAX_BYTES
+                                            ? (MAX_BYTES >> 20) + " MiB"
+                                            : MAX_ENTRIES + " files",
+                                    bind.relative(path)));
+        }
+    }
+
+    private void addMountPoint(Path path) {
+        for (Path each = path; each != null && each.startsWith(root); each = each.getParent()) {
+            entries.putIfAbsent(
+                    each,
+                    new TarEntry(
+                            name(each),
+                            Files.isRegularFile(each)
+                                    ? TarEntry.Type.FILE
+                                    : TarEntry.Type.DIRECTORY,
+                            0755,
+                            0,
+                            Instant.EPOCH,
+                            ""));
+        }
+    }
+
+    private String name(Path path) {
+        return Path.of(ProjectMount.CONTENT).resolve(root.relativize(path)).toString();
+    }
+}

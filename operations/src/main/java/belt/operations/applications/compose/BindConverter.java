@@ -1,0 +1,63 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.model.Mount;
+import belt.model.ServiceSpec;
+import belt.operations.applications.bind.Bind;
+import belt.operations.applications.bind.BindKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/// Finds the bind mounts that a deployment does not simply pass to the nodes.
+record BindConverter(Compose compose) {
+    /// The key in {@link Compose#places} of a source that a file has written as a relative path.
+    static String placeKey(Path source) {
+        return Compose.path("binds", source.toString());
+    }
+
+    List<Bind> convert(String key, JsonObject service, ServiceSpec spec) {
+        var kinds = new HashMap<String, BindKind>();
+        service.objects("volumes").stream()
+                .filter(given -> given.has(ExtensionKeys.KEY, "bind"))
+                .forEach(given ->
+                        kinds.put(
+                                given.text("target"),
+                                BindKind.parse(given.text(ExtensionKeys.KEY, "bind"))));
+        Path project = compose.directory().toAbsolutePath().normalize();
+        var binds = new ArrayList<Bind>();
+        for (Mount mount : spec.container().mounts()) {
+            BindKind declared = kinds.get(mount.target());
+            if (!mount.type().equals("bind")
+                    || declared == BindKind.HOST
+                    || mount.source().contains("{{")) {
+                continue;
+            }
+            Path source = Path.of(mount.source());
+            boolean managed = compose.tool() == Tool.COMPOSE && !Mount.isSystemPath(mount.source());
+            // ${PWD}/html is as much a part of the project as ./html
+            boolean local =
+                    declared != null
+                            || compose.places().containsKey(placeKey(source))
+                            || (managed
+                                    && source.normalize().startsWith(project)
+                                    && !isHomeOrAbove(project));
+            if (local || managed) {
+                binds.add(
+                        new Bind(
+                                spec.name(),
+                                compose.place(key) + ": service " + key,
+                                mount,
+                                project,
+                                local,
+                                declared));
+            }
+        }
+        return binds;
+    }
+
+    private boolean isHomeOrAbove(Path directory) {
+        return Path.of(compose.variables().apply("HOME").orElse("/")).startsWith(directory);
+    }
+}
