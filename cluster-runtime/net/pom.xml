@@ -10,4 +10,8 @@
   <artifactId>belt-net</artifactId>
   <name>belt-net</name>
   <description>address ranges, subnets and addresses: arithmetic only</description>
+
+  <dependencies>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
+  </dependencies>
 </project>
