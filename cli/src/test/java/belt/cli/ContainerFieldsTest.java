@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import belt.core.codec.RecordCodec;
 import belt.engine.NewContainer;
+import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpecBuilder;
+import belt.model.Device;
+import belt.model.DeviceRequest;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
@@ -132,6 +135,22 @@ class ContainerFieldsTest {
                             new Privileges(true, "", "", "", Privileges.NONE.selinux()),
                             null,
                             null),
+                    new Sample("domainname", "lan", null, "--domainname lan"),
+                    new Sample("privileged", true, null, "--privileged"),
+                    new Sample("pidMode", "host", null, "--pid host"),
+                    new Sample("ipcMode", "host", null, "--ipc host"),
+                    new Sample(
+                            "devices",
+                            List.of(new Device("/dev/a", "/dev/a", "r")),
+                            null,
+                            "--device /dev/a:r"),
+                    new Sample(
+                            "deviceRequests",
+                            List.of(DeviceRequest.gpus(DeviceRequest.ALL)),
+                            null,
+                            "--gpus all"),
+                    new Sample("ociRuntime", "nvidia", null, "--oci-runtime nvidia"),
+                    new Sample("selinuxRelabel", Map.of("/data", "Z"), null, null),
                     new Sample(
                             "projectMounts",
                             List.of(new ProjectMount("./html", "files", true)),
@@ -175,6 +194,24 @@ class ContainerFieldsTest {
                 places.put(
                         "the store (see RecordCodec for its types and defaults)",
                         () -> store(spec));
+                if (!ContainerFeatures.CURRENT.requiredBy(spec).isEmpty()) {
+                    String member =
+                            Character.toUpperCase(sample.component().charAt(0))
+                                    + sample.component().substring(1);
+                    places.put(
+                            "ContainerSpecJson under the name "
+                                    + member
+                                    + ", which PreservedSettings expects",
+                            () ->
+                                    assertThat(SpecCodec.SERVICE.toJson(service))
+                                            .contains('"' + member + '"'));
+                    places.put(
+                            "container-spec.md",
+                            () ->
+                                    assertThat(Path.of("../docs/reference/container-spec.md"))
+                                            .content()
+                                            .contains('`' + member + '`'));
+                }
                 places.put("ServiceField", () -> diff(service));
                 places.put("ServiceKeys or ContainerConverter", () -> compose(world, sample));
                 places.put("ServiceFlags or ServiceLists", () -> flags(world, sample));
@@ -287,10 +324,23 @@ class ContainerFieldsTest {
                 Class.forName("belt.engine.ContainerBody")
                         .getDeclaredMethod("of", NewContainer.class);
         of.setAccessible(true);
+        // Some components only modify a mount.
+        ContainerSpec mounted =
+                spec.mounts().isEmpty()
+                        ? spec.change()
+                                .mounts(List.of(Mount.of("bind", "/srv", "/data", false)))
+                                .build()
+                        : spec;
         return String.valueOf(
                 of.invoke(
                         null,
                         new NewContainer(
-                                "web.1.x", spec, Map.of(), Resources.NONE, null, List.of(), "")));
+                                "web.1.x",
+                                mounted,
+                                Map.of(),
+                                Resources.NONE,
+                                null,
+                                List.of(),
+                                "")));
     }
 }

@@ -1,7 +1,10 @@
 package belt.engine;
 
 import belt.model.ContainerSpec;
+import belt.model.Device;
+import belt.model.DeviceRequest;
 import belt.model.Healthcheck;
+import belt.model.HostAccess;
 import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.image.ClusterImage;
@@ -29,11 +32,16 @@ final class ContainerBody {
                 "Image",
                 ClusterImage.find(spec.image()).map(ClusterImage::engineName).orElse(spec.image()));
         putText(body, "Hostname", spec.hostname());
+        putText(body, "Domainname", spec.domainname());
         putText(body, "User", spec.user());
         putText(body, "WorkingDir", spec.dir());
         putText(body, "StopSignal", spec.stopSignal());
         putTexts(body, "Env", spec.env());
         putMap(body, "Labels", wanted.labels());
+        List<String> access = HostAccess.restricted(spec);
+        if (!access.isEmpty()) {
+            body.withObject("/Labels").put(HostAccess.LABEL, String.join(", ", access));
+        }
         putTexts(body, "Entrypoint", spec.command());
         putTexts(body, "Cmd", spec.args());
         putTrue(body, "Tty", spec.tty());
@@ -82,6 +90,13 @@ final class ContainerBody {
         putTexts(host, "DnsOptions", spec.dns().options());
         putTexts(host, "ExtraHosts", spec.hosts().stream().map(ContainerBody::extraHost).toList());
         putTexts(host, "SecurityOpt", spec.privileges().securityOptions());
+        putTrue(host, "Privileged", spec.privileged());
+        putText(host, "PidMode", spec.pidMode());
+        putText(host, "IpcMode", spec.ipcMode());
+        putText(host, "Runtime", spec.ociRuntime());
+        spec.devices().forEach(device -> host.withArray("Devices").add(device(device)));
+        spec.deviceRequests()
+                .forEach(request -> host.withArray("DeviceRequests").add(deviceRequest(request)));
         putMap(host, "Sysctls", spec.sysctls());
         putNumber(host, "OomScoreAdj", spec.oomScoreAdj());
         putNumber(host, "Memory", wanted.limits().memoryBytes());
@@ -89,7 +104,10 @@ final class ContainerBody {
         putNumber(host, "PidsLimit", wanted.limits().pids());
         spec.ulimits().forEach(limit -> host.withArray("Ulimits").add(ulimit(limit)));
         for (Mount mount : spec.mounts()) {
-            if (mount.tmpfs() != null && !mount.tmpfs().flags().isEmpty()) {
+            String relabel = spec.selinuxRelabel().getOrDefault(mount.target(), "");
+            if (!relabel.isEmpty() && hasShortForm(mount)) {
+                host.withArray("Binds").add(relabelledBind(mount, relabel));
+            } else if (mount.tmpfs() != null && !mount.tmpfs().flags().isEmpty()) {
                 host.withObject("/Tmpfs").put(mount.target(), tmpfs(mount, mount.tmpfs()));
             } else {
                 host.withArray("Mounts").add(mount(mount));
@@ -113,6 +131,43 @@ final class ContainerBody {
         }
         putObject(host, "PortBindings", bindings);
         return host;
+    }
+
+    private static ObjectNode device(Device device) {
+        return NODES.objectNode()
+                .put("PathOnHost", device.source())
+                .put("PathInContainer", device.target())
+                .put("CgroupPermissions", device.permissions());
+    }
+
+    private static ObjectNode deviceRequest(DeviceRequest request) {
+        ObjectNode node = NODES.objectNode();
+        putText(node, "Driver", request.driver());
+        putNumber(node, "Count", request.count());
+        putTexts(node, "DeviceIDs", request.ids());
+        if (!request.capabilities().isEmpty()) {
+            request.capabilities().forEach(node.putArray("Capabilities").addArray()::add);
+        }
+        putMap(node, "Options", request.options());
+        return node;
+    }
+
+    private static boolean hasShortForm(Mount mount) {
+        return mount.type().equals("bind")
+                && !mount.nonRecursive()
+                && mount.source().startsWith("/")
+                && !(mount.source() + mount.target()).contains(":");
+    }
+
+    /// The engine relabels only bind mounts that are given in the short form.
+    private static String relabelledBind(Mount mount, String relabel) {
+        return "%s:%s:%s,%s%s"
+                .formatted(
+                        mount.source(),
+                        mount.target(),
+                        mount.readOnly() ? "ro" : "rw",
+                        relabel,
+                        mount.propagation().isEmpty() ? "" : "," + mount.propagation());
     }
 
     private static String portKey(NewContainer.Binding binding) {

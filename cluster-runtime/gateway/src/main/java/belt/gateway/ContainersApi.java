@@ -1,6 +1,7 @@
 package belt.gateway;
 
 import belt.client.JsonObject;
+import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -133,7 +134,11 @@ public final class ContainersApi {
         try {
             String path = "/containers/" + Target.segment(place.id()) + "/exec";
             byte[] answer =
-                    member.ask("POST", member.target(exchange.version(), path), Map.of(), body);
+                    member.ask(
+                            "POST",
+                            member.target(exchange.version(), path),
+                            Map.of(ClientRights.ROLE, ClientRights.role(exchange).toString()),
+                            body);
             finder.remember(JsonObject.parse(answer).text("Id"), member);
             exchange.send(201, "application/json", answer);
         } catch (IOException e) {

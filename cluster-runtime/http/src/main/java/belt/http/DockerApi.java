@@ -4,6 +4,7 @@ import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.EnginePassThrough;
 import belt.http.relay.EngineRights;
+import belt.http.relay.HostAccessGuard;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiVersion;
@@ -89,6 +90,7 @@ public final class DockerApi {
 
     private void passOn(Exchange exchange) throws IOException, InterruptedException {
         rights.require(exchange, EngineRights.needed(exchange.method(), exchange.path()));
+        HostAccessGuard.check(exchange, engine);
         passThrough.answer(exchange);
     }
 

@@ -10,6 +10,7 @@ import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.FakeLogs;
+import belt.http.testkit.ScriptedEngine;
 import belt.http.testkit.StoredCluster;
 import belt.http.testkit.TlsCaller;
 import belt.pki.CertificateRole;
@@ -26,6 +27,7 @@ import belt.pki.tls.CurrentKeyManager;
 import belt.pki.tls.TlsContexts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +39,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Who may send which request, for every route that there is. The server's TLS accepts any certificate here, so that only
 /// the API itself decides.
@@ -47,6 +50,7 @@ class RightsTest {
     private final OperatorCa operators = OperatorCa.create(InstantSource.system());
     private final ClusterCa nodes = ClusterCa.create(InstantSource.system());
     private final StoredCluster cluster = new StoredCluster();
+    @TempDir private Path folder;
     private Router api;
     private ApiServer server;
 
@@ -54,7 +58,7 @@ class RightsTest {
     void begin() {
         api =
                 DockerApi.of(
-                        Engine.none(),
+                        Engine.at(folder.resolve("engine")),
                         cluster,
                         new FakeLogs(),
                         new LeaderForwarder(
@@ -192,6 +196,37 @@ class RightsTest {
             assertThat(ada.ask("GET", "/nodes", "").status()).isEqualTo(200);
             now.set(Instant.now().plus(YEAR).plusSeconds(60));
             assertThat(ada.ask("GET", "/nodes", "").body()).contains("operator ada has expired");
+        }
+    }
+
+    @Test
+    void onlyAdminsEnterAContainerWithHostAccess() throws Exception {
+        ScriptedEngine.Script script =
+                (head, connection) -> {
+                    String body =
+                            head.contains("/vpn/json")
+                                    ? "{\"Config\":{\"Labels\":{\"belt.host-access\":\"privileged\"}}}"
+                                    : "{}";
+                    connection.send(
+                            "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: "
+                                    + body.length()
+                                    + "\r\n\r\n"
+                                    + body);
+                };
+        try (var _ = ScriptedEngine.start(folder.resolve("engine"), script);
+                TlsCaller deployer = connect(operator(OperatorRole.DEPLOY));
+                TlsCaller admin = connect(operator(OperatorRole.ADMIN))) {
+            for (String action : List.of("exec", "attach", "archive")) {
+                assertThat(deployer.ask("POST", "/v1.41/containers/vpn/" + action, "").body())
+                        .contains("has host access (privileged)");
+            }
+            assertThat(
+                            admin.ask("POST", "/containers/vpn/exec", "X-Belt-Role: deploy\r\n")
+                                    .status())
+                    .as("through a gateway")
+                    .isEqualTo(403);
+            assertThat(deployer.ask("POST", "/containers/web/exec", "").status()).isEqualTo(200);
+            assertThat(admin.ask("POST", "/containers/vpn/exec", "").status()).isEqualTo(200);
         }
     }
 }

@@ -5,6 +5,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The components of {@link ContainerSpec} that older daemons would skip when they decode it. Each is a feature that
@@ -36,6 +37,26 @@ public final class ContainerFeatures {
                         !Objects.equals(value(component, spec), value(component, unset)))
                 .map(ContainerFeatures::name)
                 .toList();
+    }
+
+    /// Completes a spec from a client that does not know these components.
+    ///
+    /// @param omitted whether the request lacks the component with this name
+    public ContainerSpec restore(
+            ContainerSpec stored, ContainerSpec sent, Predicate<String> omitted) {
+        ContainerSpecBuilder builder = sent.change();
+        for (RecordComponent component : components) {
+            if (omitted.test(component.getName())) {
+                try {
+                    ContainerSpecBuilder.class
+                            .getMethod(component.getName(), component.getType())
+                            .invoke(builder, value(component, stored));
+                } catch (ReflectiveOperationException e) {
+                    throw new BeltException.Bug("cannot set " + component, e);
+                }
+            }
+        }
+        return builder.build();
     }
 
     private static String name(RecordComponent component) {

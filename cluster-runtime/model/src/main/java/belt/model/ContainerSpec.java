@@ -36,6 +36,14 @@ import org.jspecify.annotations.Nullable;
 /// @param isolation Windows only; kept
 /// @param oomScoreAdj adjustment
 /// @param privileges security options that differ from the engine's defaults
+/// @param domainname the NIS domain name
+/// @param privileged whether it gets all capabilities and devices of its node
+/// @param pidMode `host`, or empty for its own process namespace
+/// @param ipcMode one of {@link #IPC_MODES}; empty = the engine's default
+/// @param devices devices of its node
+/// @param deviceRequests devices that a driver selects, such as GPUs
+/// @param ociRuntime a runtime that is configured in the engine; empty = the engine's default
+/// @param selinuxRelabel `z` (shared) or `Z` (private), by the target of a bind mount
 /// @param projectMounts the shipped files that some of the mounts contain
 public record ContainerSpec(
         String image,
@@ -66,11 +74,21 @@ public record ContainerSpec(
         String isolation,
         long oomScoreAdj,
         Privileges privileges,
+        String domainname,
+        boolean privileged,
+        String pidMode,
+        String ipcMode,
+        List<Device> devices,
+        List<DeviceRequest> deviceRequests,
+        String ociRuntime,
+        Map<String, String> selinuxRelabel,
         List<ProjectMount> projectMounts) {
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 
     public static final Duration DEFAULT_STOP_GRACE_PERIOD = Duration.ofSeconds(10);
+
+    public static final List<String> IPC_MODES = List.of("host", "private", "shareable", "none");
 
     public ContainerSpec {
         labels = Map.copyOf(labels);
@@ -87,6 +105,9 @@ public record ContainerSpec(
         capabilityAdd = List.copyOf(capabilityAdd);
         capabilityDrop = List.copyOf(capabilityDrop);
         ulimits = List.copyOf(ulimits);
+        devices = List.copyOf(devices);
+        deviceRequests = List.copyOf(deviceRequests);
+        selinuxRelabel = Map.copyOf(selinuxRelabel);
     }
 
     /// A builder with nothing set.

@@ -36,6 +36,14 @@ public final class ContainerSpecBuilder {
     private String isolation = "";
     private long oomScoreAdj;
     private Privileges privileges = Privileges.NONE;
+    private String domainname = "";
+    private boolean privileged;
+    private String pidMode = "";
+    private String ipcMode = "";
+    private List<Device> devices = List.of();
+    private List<DeviceRequest> deviceRequests = List.of();
+    private String ociRuntime = "";
+    private Map<String, String> selinuxRelabel = Map.of();
 
     ContainerSpecBuilder() {}
 
@@ -69,6 +77,14 @@ public final class ContainerSpecBuilder {
         isolation = from.isolation();
         oomScoreAdj = from.oomScoreAdj();
         privileges = from.privileges();
+        domainname = from.domainname();
+        privileged = from.privileged();
+        pidMode = from.pidMode();
+        ipcMode = from.ipcMode();
+        devices = from.devices();
+        deviceRequests = from.deviceRequests();
+        ociRuntime = from.ociRuntime();
+        selinuxRelabel = from.selinuxRelabel();
     }
 
     public ContainerSpecBuilder image(String value) {
@@ -216,6 +232,46 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder domainname(String value) {
+        domainname = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder privileged(boolean value) {
+        privileged = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder pidMode(String value) {
+        pidMode = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder ipcMode(String value) {
+        ipcMode = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder devices(List<Device> value) {
+        devices = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder deviceRequests(List<DeviceRequest> value) {
+        deviceRequests = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder ociRuntime(String value) {
+        ociRuntime = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder selinuxRelabel(Map<String, String> value) {
+        selinuxRelabel = value;
+        return this;
+    }
+
     public ContainerSpec build() {
         return new ContainerSpec(
                 image,
@@ -246,6 +302,14 @@ public final class ContainerSpecBuilder {
                 isolation,
                 oomScoreAdj,
                 privileges,
+                domainname,
+                privileged,
+                pidMode,
+                ipcMode,
+                devices,
+                deviceRequests,
+                ociRuntime,
+                selinuxRelabel,
                 projectMounts);
     }
 }

@@ -57,7 +57,15 @@ public enum ServiceField {
     ULIMITS("ulimits"),
     ISOLATION("isolation"),
     OOM_SCORE_ADJ("oom_score_adj"),
-    PRIVILEGES("privileges", "security_opt");
+    PRIVILEGES("privileges", "security_opt"),
+    DOMAINNAME("domainname"),
+    PRIVILEGED("privileged"),
+    PID_MODE("pid"),
+    IPC_MODE("ipc"),
+    DEVICES("devices"),
+    DEVICE_REQUESTS("gpus"),
+    OCI_RUNTIME("oci_runtime", "runtime"),
+    SELINUX_RELABEL("selinux_relabel", "volumes.bind.selinux");
 
     private final String key;
     private final String label;
@@ -144,6 +152,14 @@ public enum ServiceField {
             case ISOLATION -> container.isolation();
             case OOM_SCORE_ADJ -> container.oomScoreAdj();
             case PRIVILEGES -> container.privileges();
+            case DOMAINNAME -> container.domainname();
+            case PRIVILEGED -> container.privileged();
+            case PID_MODE -> container.pidMode();
+            case IPC_MODE -> container.ipcMode();
+            case DEVICES -> container.devices();
+            case DEVICE_REQUESTS -> container.deviceRequests();
+            case OCI_RUNTIME -> container.ociRuntime();
+            case SELINUX_RELABEL -> container.selinuxRelabel();
         };
     }
 
@@ -230,6 +246,16 @@ public enum ServiceField {
             case ISOLATION -> to.changeContainer(c -> c.isolation(source.isolation()));
             case OOM_SCORE_ADJ -> to.changeContainer(c -> c.oomScoreAdj(source.oomScoreAdj()));
             case PRIVILEGES -> to.changeContainer(c -> c.privileges(source.privileges()));
+            case DOMAINNAME -> to.changeContainer(c -> c.domainname(source.domainname()));
+            case PRIVILEGED -> to.changeContainer(c -> c.privileged(source.privileged()));
+            case PID_MODE -> to.changeContainer(c -> c.pidMode(source.pidMode()));
+            case IPC_MODE -> to.changeContainer(c -> c.ipcMode(source.ipcMode()));
+            case DEVICES -> to.changeContainer(c -> c.devices(source.devices()));
+            case DEVICE_REQUESTS ->
+                    to.changeContainer(c -> c.deviceRequests(source.deviceRequests()));
+            case OCI_RUNTIME -> to.changeContainer(c -> c.ociRuntime(source.ociRuntime()));
+            case SELINUX_RELABEL ->
+                    to.changeContainer(c -> c.selinuxRelabel(source.selinuxRelabel()));
         };
     }
 }

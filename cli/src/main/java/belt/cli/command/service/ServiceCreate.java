@@ -19,6 +19,7 @@ import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.EnvFile;
 import belt.operations.applications.service.ResourceKind;
+import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
@@ -147,10 +148,12 @@ final class ServiceCreate implements Command {
                                 .append(port.target())
                                 .append('/')
                                 .append(port.protocol()));
-        return PlannedChange.create(
-                "service",
-                service.name().isEmpty() ? "(a name is made up)" : service.name(),
-                text.toString());
+        return HostAccessPlan.highlight(
+                PlannedChange.create(
+                        "service",
+                        service.name().isEmpty() ? "(a name is made up)" : service.name(),
+                        text.toString()),
+                service);
     }
 
     /// As with docker, words behind the image belong to the container. Warns if options of belt are among them.

@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Secret;
 import belt.model.ContainerSpecBuilder;
+import belt.model.DeviceRequest;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.FailureAction;
@@ -136,6 +137,40 @@ final class ServiceFlags {
                         .help("-1000 to 1000: higher is killed first without memory"),
                 container,
                 ContainerSpecBuilder::oomScoreAdj);
+        add(
+                Opt.text("--domainname", "NAME").help("the container's domain name"),
+                container,
+                ContainerSpecBuilder::domainname);
+        add(
+                Opt.flag("--privileged").help("all capabilities and devices of the node (admin)"),
+                container,
+                ContainerSpecBuilder::privileged);
+        add(
+                Opt.text("--pid", "MODE").help("host: share the node's processes (admin)"),
+                container,
+                ContainerSpecBuilder::pidMode);
+        add(
+                Opt.text("--ipc", "MODE").help("private, shareable, none or host (admin)"),
+                container,
+                ContainerSpecBuilder::ipcMode);
+        add(
+                Opt.text("--oci-runtime", "NAME")
+                        .help("a runtime of the engine, such as nvidia (admin)"),
+                container,
+                ContainerSpecBuilder::ociRuntime);
+        add(
+                Opt.<Long>of(
+                                "--gpus",
+                                "N",
+                                text ->
+                                        text.equals("all")
+                                                ? DeviceRequest.ALL
+                                                : Numbers.count(text))
+                        .help("the number of GPUs, or all (admin)"),
+                container,
+                (builder, count) ->
+                        builder.deviceRequests(
+                                count == 0 ? List.of() : List.of(DeviceRequest.gpus(count))));
     }
 
     private void resources() {

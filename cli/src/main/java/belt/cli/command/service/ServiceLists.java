@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpec.Dns;
 import belt.model.ContainerSpecBuilder;
+import belt.model.Device;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.GenericResource;
@@ -83,6 +84,11 @@ final class ServiceLists {
                 SpecElements::mount,
                 Mount::target,
                 container(ContainerSpec::mounts, ContainerSpecBuilder::mounts));
+        list(
+                options("device", "PATH[:TARGET]", "a device of the node (admin)", "TARGET"),
+                Device::parse,
+                Device::target,
+                container(ContainerSpec::devices, ContainerSpecBuilder::devices));
         list(
                 options(
                         "ulimit",

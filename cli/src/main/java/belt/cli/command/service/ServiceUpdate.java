@@ -21,6 +21,7 @@ import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.stack.ClaimPlan;
+import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
@@ -103,8 +104,10 @@ final class ServiceUpdate implements Command {
         PlannedChange planned =
                 call.has(rollback) && seen.previousSpec().isEmpty()
                         ? PlannedChange.keep("service", seen.name(), "was not updated yet")
-                        : PlannedChange.ofFields(
-                                "service", seen.name(), SpecDiff.lines(seen.spec(), spec));
+                        : HostAccessPlan.highlight(
+                                PlannedChange.ofFields(
+                                        "service", seen.name(), SpecDiff.lines(seen.spec(), spec)),
+                                spec);
         var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
         return Execution.of(call, planned)
                 .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))

@@ -10,8 +10,10 @@ import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.core.RandomId;
+import belt.model.Device;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
+import belt.model.Mount;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.PublishMode;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -312,5 +315,55 @@ class ContainerIT {
                         + Duration.ofNanos(System.nanoTime() - begin).toMillis()
                         + " ms");
         node.remove(names.toArray(String[]::new));
+    }
+
+    @Test
+    void passesDevicesAndHostSettingsToTheEngine() throws Exception {
+        Path shared = Files.writeString(folder.resolve("shared"), "relabelled\n");
+        node.run(
+                task,
+                shell(
+                                "cat /proc/sys/kernel/domainname /shared; test -c /dev/mine && echo device; test $$ != 1 && echo pid")
+                        .changeContainer(container ->
+                                container
+                                        .domainname("lan")
+                                        .pidMode("host")
+                                        .ipcMode("shareable")
+                                        .ociRuntime("runc")
+                                        .devices(List.of(Device.parse("/dev/zero:/dev/mine:r")))
+                                        .mounts(
+                                                List.of(
+                                                        Mount.of(
+                                                                "bind",
+                                                                shared.toString(),
+                                                                "/shared",
+                                                                true)))
+                                        .selinuxRelabel(Map.of("/shared", "z"))));
+
+        node.await(task, TaskState.COMPLETE);
+
+        assertThat(log().lines()).containsExactly("1:lan", "1:relabelled", "1:device", "1:pid");
+        assertThat(
+                        docker().docker(
+                                        "inspect",
+                                        "-f",
+                                        "{{.HostConfig.IpcMode}} {{.HostConfig.Binds}} {{.Config.Labels}}",
+                                        "web.1." + task))
+                .contains(
+                        "shareable",
+                        ":/shared:ro,z",
+                        "belt.host-access:pid: host, device /dev/zero");
+    }
+
+    @Test
+    void aPrivilegedContainerCanMount() throws InterruptedException {
+        node.run(
+                task,
+                shell("mkdir /m && mount -t tmpfs none /m && echo mounted")
+                        .changeContainer(container -> container.privileged(true)));
+
+        node.await(task, TaskState.COMPLETE);
+
+        assertThat(log()).contains("mounted");
     }
 }

@@ -99,4 +99,96 @@ class OperatorRightsTest {
             assertThat(manager.ask("GET", "/nodes", "").status()).isEqualTo(200);
         }
     }
+
+    private static String web(String members) {
+        return "{\"Name\":\"web\",\"Mode\":{\"Replicated\":{\"Replicas\":0}},\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\","
+                + members
+                + "}}}";
+    }
+
+    private static TlsCaller.Answer post(
+            TlsCaller caller, String target, String agent, String members) throws Exception {
+        return caller.ask(
+                "POST",
+                "/v1.41" + target,
+                "Content-Type: application/json\r\nUser-Agent: " + agent + "\r\n",
+                web(members));
+    }
+
+    /// Repeats the request if a control loop has changed the service since it was read.
+    private static TlsCaller.Answer update(
+            TlsCaller caller, String query, String agent, String members) throws Exception {
+        while (true) {
+            long version =
+                    JsonBodies.parse(
+                                    caller.ask("GET", "/services/web", "")
+                                            .body()
+                                            .getBytes(StandardCharsets.UTF_8))
+                            .object("Version")
+                            .number("Index");
+            TlsCaller.Answer answer =
+                    post(caller, "/services/web/update?version=" + version + query, agent, members);
+            if (!answer.body().contains("out of sequence")) {
+                return answer;
+            }
+        }
+    }
+
+    @Test
+    void onlyAdminsGrantChangeOrRestoreHostAccess() throws Exception {
+        String plain = "\"User\":\"app\"";
+        try (TlsCaller deployer = connect(operator(OperatorRole.DEPLOY));
+                TlsCaller admin = connect(operator(OperatorRole.ADMIN))) {
+            assertThat(post(deployer, "/services/create", "belt/1", plain).status()).isEqualTo(201);
+            for (String access :
+                    List.of(
+                            "\"Privileged\":true",
+                            "\"PidMode\":\"host\"",
+                            "\"IpcMode\":\"host\"",
+                            "\"OciRuntime\":\"nvidia\"",
+                            "\"DeviceRequests\":[{\"Count\":1}]",
+                            "\"Devices\":[{\"PathOnHost\":\"/a\",\"PathInContainer\":\"/a\",\"CgroupPermissions\":\"r\"}]")) {
+                assertThat(post(deployer, "/services/create", "belt/1", access).body())
+                        .contains("has host access", "needs the role admin");
+                assertThat(update(deployer, "", "belt/1", access).status()).isEqualTo(403);
+                assertThat(update(admin, "", "belt/1", access).status()).isEqualTo(200);
+                assertThat(update(deployer, "", "Docker-Client/20", plain).status()).isEqualTo(403);
+                assertThat(update(admin, "", "belt/1", plain).status()).isEqualTo(200);
+                assertThat(update(deployer, "&rollback=previous", "belt/1", plain).status())
+                        .isEqualTo(403);
+                assertThat(update(deployer, "", "belt/1", "\"IpcMode\":\"shareable\"").status())
+                        .isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void otherClientsKeepTheContainerSettingsThatTheyOmit() throws Exception {
+        try (TlsCaller admin = connect(operator(OperatorRole.ADMIN))) {
+            post(
+                    admin,
+                    "/services/create",
+                    "belt/1",
+                    "\"Privileged\":true,\"Domainname\":\"lan\",\"Privileges\":{\"NoNewPrivileges\":true}");
+
+            update(
+                    admin,
+                    "&registryAuthFrom=spec",
+                    "Docker-Client/20",
+                    "\"User\":\"app\",\"Privileged\":false");
+
+            var container =
+                    ServiceSpecJson.read(
+                                    JsonBodies.parse(
+                                                    admin.ask("GET", "/services/web", "")
+                                                            .body()
+                                                            .getBytes(StandardCharsets.UTF_8))
+                                            .object("Spec"))
+                            .container();
+            assertThat(container.user()).isEqualTo("app");
+            assertThat(container.domainname()).isEqualTo("lan");
+            assertThat(container.privileges().noNewPrivileges()).isTrue();
+            assertThat(container.privileged()).isFalse();
+        }
+    }
 }

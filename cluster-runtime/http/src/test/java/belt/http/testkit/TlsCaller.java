@@ -35,14 +35,22 @@ public final class TlsCaller implements AutoCloseable {
     ///
     /// @param headers whole lines, each with its end
     public Answer ask(String method, String target, String headers) throws IOException {
+        return ask(method, target, headers, "");
+    }
+
+    /// Sends a request with a body.
+    public Answer ask(String method, String target, String headers, String content)
+            throws IOException {
         String head =
                 method
                         + " "
                         + target
-                        + " HTTP/1.1\r\nHost: node\r\nContent-Length: 0\r\n"
+                        + " HTTP/1.1\r\nHost: node\r\nContent-Length: "
+                        + content.getBytes(StandardCharsets.UTF_8).length
+                        + "\r\n"
                         + headers
                         + "\r\n";
-        socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
+        socket.getOutputStream().write((head + content).getBytes(StandardCharsets.UTF_8));
         int status = Integer.parseInt(line().split(" ")[1]);
         int length = 0;
         for (String line = line(); !line.isEmpty(); line = line()) {

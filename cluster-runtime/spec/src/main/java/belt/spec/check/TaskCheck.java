@@ -2,9 +2,12 @@ package belt.spec.check;
 
 import belt.core.Constraint;
 import belt.model.ContainerSpec;
+import belt.model.Device;
+import belt.model.DeviceRequest;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
+import belt.model.HostAccess;
 import belt.model.Mount;
 import belt.model.Resources;
 import belt.model.RestartPolicy;
@@ -40,6 +43,7 @@ final class TaskCheck {
             throw Rpc.invalidArgument("TaskSpec: max replicas per node cannot be negative");
         }
         image(task);
+        hostAccess(task.container());
         mounts(task.container().mounts());
         templates(task.container());
         health(task.container().healthcheck());
@@ -58,6 +62,12 @@ final class TaskCheck {
                 throw Rpc.unimplemented(
                         "ContainerSpec: Privileges are for containers; this service runs processes");
             }
+            List<String> access = HostAccess.restricted(container);
+            if (!access.isEmpty()) {
+                throw Rpc.unimplemented(
+                        "ContainerSpec: a service that runs processes cannot have "
+                                + String.join(", ", access));
+            }
             return;
         }
         if (container.image().isEmpty()) {
@@ -66,6 +76,38 @@ final class TaskCheck {
         if (!ImageName.isValid(container.image())) {
             throw Rpc.invalidArgument(
                     "ContainerSpec: \"" + container.image() + "\" is not a valid repository/tag");
+        }
+    }
+
+    private static void hostAccess(ContainerSpec container) {
+        requireOneOf("PidMode", container.pidMode(), List.of("host"));
+        requireOneOf("IpcMode", container.ipcMode(), ContainerSpec.IPC_MODES);
+        container
+                .selinuxRelabel()
+                .values()
+                .forEach(mode -> requireOneOf("SelinuxRelabel", mode, List.of("z", "Z")));
+        for (Device device : container.devices()) {
+            if (!device.isValid()) {
+                throw Rpc.invalidArgument(
+                        "ContainerSpec: invalid device %s:%s:%s, expected /SOURCE:/TARGET:rwm"
+                                .formatted(device.source(), device.target(), device.permissions()));
+            }
+        }
+        for (DeviceRequest request : container.deviceRequests()) {
+            if (request.count() < DeviceRequest.ALL
+                    || (request.count() != 0 && !request.ids().isEmpty())) {
+                throw Rpc.invalidArgument(
+                        "ContainerSpec: a device request takes either a count or device IDs, not count %d and IDs %s"
+                                .formatted(request.count(), request.ids()));
+            }
+        }
+    }
+
+    private static void requireOneOf(String name, String value, List<String> allowed) {
+        if (!value.isEmpty() && !allowed.contains(value)) {
+            throw Rpc.invalidArgument(
+                    "ContainerSpec: %s must be %s, not \"%s\""
+                            .formatted(name, String.join(" or ", allowed), value));
         }
     }
 

@@ -51,6 +51,14 @@ final class ContainerSpecJson {
                 isolation(spec.text("Isolation")),
                 spec.number("OomScoreAdj"),
                 PrivilegesJson.read(spec.object("Privileges")),
+                spec.text("Domainname"),
+                spec.flag("Privileged"),
+                spec.text("PidMode"),
+                spec.text("IpcMode"),
+                spec.objects("Devices").stream().map(DeviceJson::readDevice).toList(),
+                spec.objects("DeviceRequests").stream().map(DeviceJson::readDeviceRequest).toList(),
+                spec.text("OciRuntime"),
+                spec.textMap("SelinuxRelabel"),
                 spec.objects("ProjectMounts").stream()
                         .map(ContainerSpecJson::projectMount)
                         .toList());
@@ -202,6 +210,14 @@ final class ContainerSpecJson {
         if (!spec.privileges().equals(Privileges.NONE)) {
             o.object("Privileges", each -> PrivilegesJson.members(each, spec.privileges()));
         }
+        o.textIfAny("Domainname", spec.domainname());
+        o.flagIfTrue("Privileged", spec.privileged());
+        o.textIfAny("PidMode", spec.pidMode());
+        o.textIfAny("IpcMode", spec.ipcMode());
+        o.arrayIfAny("Devices", spec.devices(), DeviceJson::writeDevice);
+        o.arrayIfAny("DeviceRequests", spec.deviceRequests(), DeviceJson::writeDeviceRequest);
+        o.textIfAny("OciRuntime", spec.ociRuntime());
+        o.textsIfAny("SelinuxRelabel", spec.selinuxRelabel());
     }
 
     private static void mount(JsonWriter out, Mount mount) {

@@ -136,6 +136,7 @@ public final class ComposeReader {
                 .removeIf(each ->
                         LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
         List<String> left = withoutProfiles(project.variables(), services);
+        List<String> unsupported = KeySupport.settle(compose, services, findings);
         Map<String, BuildDefinition> builds = new BuildReader(project, compose).read(services);
         var unawaited = new ArrayList<String>();
         services.forEach((name, service) -> ImpliedJob.ifScheduled(compose.place(name), service));
@@ -150,7 +151,7 @@ public final class ComposeReader {
             kept.put(name, service.remove("profiles").members());
         });
         content.put(kept, "services");
-        var notices = new ArrayList<String>();
+        var notices = new ArrayList<>(unsupported);
         say(notices, "a stack does without ", findings.ignored());
         if (findings.ignored().contains("build")) {
             notices.add(

@@ -68,6 +68,16 @@ record ContainerConverter(Namespace names, String key, JsonObject service) {
                                 ? ""
                                 : service.text("isolation"))
                 .oomScoreAdj(service.number("oom_score_adj"))
+                .groups(service.texts("group_add"))
+                .privileges(SecurityOptions.convert(service, names.compose().directory()))
+                .domainname(service.text("domainname"))
+                .privileged(service.flag("privileged"))
+                .pidMode(service.text("pid"))
+                .ipcMode(service.text("ipc"))
+                .devices(DeviceKeys.devices(service))
+                .deviceRequests(DeviceKeys.requests(service))
+                .ociRuntime(service.text("runtime"))
+                .selinuxRelabel(selinuxRelabel())
                 .build();
     }
 
@@ -80,6 +90,16 @@ record ContainerConverter(Namespace names, String key, JsonObject service) {
                                 : each.getKey() + "=" + each.getValue())
                 .sorted()
                 .toList();
+    }
+
+    private Map<String, String> selinuxRelabel() {
+        return service.objects("volumes").stream()
+                .filter(mount -> mount.has("bind", "selinux"))
+                .collect(
+                        Collectors.toMap(
+                                mount -> mount.text("target"),
+                                mount -> mount.text("bind", "selinux"),
+                                (_, later) -> later));
     }
 
     private List<String> hosts() {

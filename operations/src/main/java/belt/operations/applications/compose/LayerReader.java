@@ -149,6 +149,10 @@ final class LayerReader {
                                         .findings()
                                         .places()
                                         .put(Compose.path(section, name), part.where());
+                                LocatedService.locate(
+                                        Compose.path(section, name) + "/",
+                                        part,
+                                        document.project().findings().places());
                                 return Sections.read(document.project(), section, part);
                             }));
         }

@@ -39,7 +39,7 @@ final class MountShape {
                                             "create_host_path",
                                             Shape.IGNORED,
                                             "selinux",
-                                            Shape.IGNORED,
+                                            Shape.TEXT,
                                             "recursive",
                                             Shape.IGNORED)),
                             "volume",
@@ -135,9 +135,17 @@ final class MountShape {
         } else if (option.equals("nocopy")) {
             mount.put("volume", Map.of("nocopy", true));
         } else if (PROPAGATION.contains(option)) {
-            mount.put("bind", Map.of("propagation", option));
+            addBindOption(mount, "propagation", option);
+        } else if (option.matches("[zZ]") && "bind".equals(mount.get("type"))) {
+            addBindOption(mount, "selinux", option);
         } else if (!WITHOUT_MEANING.contains(option)) {
             throw new IllegalArgumentException("whose option '" + option + "' is unknown");
         }
+    }
+
+    private static void addBindOption(Map<String, Object> mount, String key, String value) {
+        Map<String, Object> bind = Layer.copy(mount.get("bind"));
+        bind.put(key, value);
+        mount.put("bind", bind);
     }
 }

@@ -95,7 +95,9 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
     /// The keys of its networks.
     Set<String> networkKeys() {
         Set<String> own = service.object("networks").members().keySet();
-        return own.isEmpty() && !names.stack().isEmpty() ? Set.of("default") : own;
+        return own.isEmpty() && !names.stack().isEmpty() && !service.has("network_mode")
+                ? Set.of("default")
+                : own;
     }
 
     private Map<String, String> labels(JsonObject deploy) {
@@ -121,10 +123,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                                 service.text("logging", "driver"),
                                 service.textMap("logging", "options"))
                         : null,
-                networkKeys().stream()
-                        .map(this::attachment)
-                        .sorted(Comparator.comparing(NetworkAttachmentConfig::target))
-                        .toList(),
+                attachments(),
                 /* forceUpdate= */ 0);
     }
 
@@ -158,12 +157,29 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                 List.of());
     }
 
+    private List<NetworkAttachmentConfig> attachments() {
+        String mode = service.text("network_mode");
+        if (!mode.isEmpty()) {
+            return List.of(
+                    new NetworkAttachmentConfig(
+                            mode.equals("default") ? "bridge" : mode, List.of(), Map.of()));
+        }
+        return networkKeys().stream()
+                .map(this::attachment)
+                .sorted(Comparator.comparing(NetworkAttachmentConfig::target))
+                .toList();
+    }
+
     private NetworkAttachmentConfig attachment(String network) {
         JsonObject given = service.object("networks", network);
         String target = names.name("networks", network);
         var aliases = new ArrayList<>(given.texts("aliases"));
         if (!NODE_NETWORKS.contains(target)) {
             aliases.add(key);
+            if (names.compose().tool() == Tool.COMPOSE && !service.has("container_name")) {
+                // Compose gives this name to the first container.
+                aliases.add(names.stack() + "-" + key + "-1");
+            }
         }
         return new NetworkAttachmentConfig(target, aliases, given.textMap("driver_opts"));
     }

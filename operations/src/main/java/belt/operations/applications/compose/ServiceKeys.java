@@ -78,7 +78,7 @@ final class ServiceKeys {
                                             "generic_resources",
                                             Shape.list(GENERIC),
                                             "devices",
-                                            Shape.IGNORED))));
+                                            ComposeOnlyKeys.deferred(DeviceKeys.REQUESTS)))));
 
     private static final Shape PLACEMENT =
             Shape.keys(
@@ -138,9 +138,9 @@ final class ServiceKeys {
                             "driver_opts",
                             Shape.LABELS,
                             "ipv4_address",
-                            Shape.IGNORED,
+                            ComposeOnlyKeys.deferred(Shape.TEXT),
                             "ipv6_address",
-                            Shape.IGNORED,
+                            ComposeOnlyKeys.deferred(Shape.TEXT),
                             "link_local_ips",
                             Shape.IGNORED,
                             "mac_address",
@@ -234,31 +234,16 @@ final class ServiceKeys {
                     entry("mem_reservation", Shape.SIZE),
                     entry("pids_limit", Shape.NUMBER));
 
-    /// Keys that a stack ignores.
+    /// Keys that are ignored with a notice, unless {@link BuildKeys} reads them.
     private static final List<String> IGNORED =
             List.of(
                     """
-                    annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name cpu_rt_period cpu_rt_runtime
-                    develop device_cgroup_rules devices domainname expose external_links gpus group_add ipc label_file links
-                    mac_address mem_swappiness models network_mode no_new_privileges oom_kill_disable pid platform post_start pre_start
-                    pre_stop privileged pull_policy pull_refresh_after runtime security_opt storage_opt use_api_socket userns_mode uts
+                    annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode cpu_rt_period cpu_rt_runtime develop
+                    label_file mac_address mem_swappiness no_new_privileges oom_kill_disable pre_stop pull_policy pull_refresh_after
+                    platform storage_opt userns_mode uts
                     """
                             .strip()
                             .split("\\s+"));
-
-    /// Keys that change the service and are not supported, and what to write in their place.
-    private static final Map<String, String> REFUSED =
-            Map.ofEntries(
-                    entry("provider", "a cluster runs containers: name an image"),
-                    entry("volumes_from", "name the volume in both services, and below volumes"),
-                    entry("volume_driver", "name the driver at the volume, below volumes"),
-                    entry("cpu_count", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("cpu_percent", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("cpu_period", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("cpu_quota", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("cpu_shares", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("cpuset", "write deploy: {resources: {limits: {cpus: …}}}"),
-                    entry("memswap_limit", "write deploy: {resources: {limits: {memory: …}}}"));
 
     static final Shape ALL = Shape.keys(all());
 
@@ -269,12 +254,9 @@ final class ServiceKeys {
         all.put("extends", _ -> Map.of()); // read by LayerReader
         all.put(DependsOn.KEY, DependsOn::read);
         IGNORED.forEach(key -> all.put(key, Shape.IGNORED));
-        REFUSED.forEach((key, advice) -> all.put(key, part -> refuse(part, key, advice)));
+        all.putAll(ComposeOnlyKeys.shapes());
+        all.putAll(KeySupport.shapes());
         return all;
-    }
-
-    private static Object refuse(YamlNode part, String key, String advice) {
-        throw part.bad(ComposeProblem.UNSUPPORTED, "a stack has no " + key).withDetail(advice);
     }
 
     /// As registries and engines read names; only what stands in front of the first slash may have capital letters.

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one service of one file into its long form: with absolute paths, and without the keys that a stack ignores.
 final class ServiceReader {
     private final Project project;
     private final Map<String, String> places;
-    private final Set<String> ignored;
+    private final Set<String> ignored = new TreeSet<>();
 
     ServiceReader(Project project) {
         this.project = project;
         this.places = project.findings().places();
-        this.ignored = project.findings().ignored();
     }
 
     Map<String, Object> read(String name, YamlNode part) {
@@ -39,6 +39,7 @@ final class ServiceReader {
         service.remove("extends");
         places.put(name, part.where());
         paths(service, part);
+        LocatedService.annotate(service, part, ignored);
         return service;
     }
 

@@ -41,6 +41,7 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
         Map<String, Object> read = new ServiceReader(project).read(name, part);
         BuildKeys.ignore(read, findings);
         JsonObject service = JsonObject.of(meaning.finished(meaning.of(read)));
+        ComposeOnlyKeys.remove(LocatedService.extract(name, service, new KeyReport()), findings);
         if (service.text("restart").equals("no")) {
             findings.ignored().add("restart: no");
         }

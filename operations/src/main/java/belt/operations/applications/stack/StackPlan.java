@@ -91,6 +91,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     @Override
     public void execute(StackRun run) throws InterruptedException {
         requireCapableManagers(run.manager());
+        HostAccessPlan.requireRole(run.manager(), services());
         try {
             for (StackStep step : steps) {
                 run.checkStop();

@@ -177,7 +177,8 @@ public sealed interface StackStep extends Step<StackRun> {
                                             .getOrDefault(StackSpec.IMAGE_LABEL, spec.program())));
             words.add(ServiceSummary.describeMode(spec));
             PublishedPort.in(spec).forEach(port -> words.add(port.toString()));
-            return PlannedChange.create("service", spec.name(), words.toString());
+            return HostAccessPlan.highlight(
+                    PlannedChange.create("service", spec.name(), words.toString()), spec);
         }
 
         @Override
@@ -207,7 +208,8 @@ public sealed interface StackStep extends Step<StackRun> {
             implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("service", spec.name(), "").with(differences);
+            return HostAccessPlan.highlight(
+                    PlannedChange.update("service", spec.name(), "").with(differences), spec);
         }
 
         @Override

@@ -4,6 +4,9 @@ import belt.core.ClaimLabel;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClientKind;
+import belt.model.ContainerFeatures;
+import belt.model.ContainerSpec;
+import belt.model.Privileges;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.schedule.Schedule;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A service update, completed with the settings of belt that its client does not know.
 ///
@@ -23,6 +27,50 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
     static PreservedSettings of(
             Exchange exchange, Fields body, ServiceSpec stored, ServiceSpec sent) {
         Fields task = body.object("TaskTemplate");
+        ServiceSpec completed =
+                ClientKind.of(exchange).isBelt()
+                        ? sent
+                        : sent.withTask(
+                                sent.task()
+                                        .withContainer(
+                                                container(
+                                                        exchange,
+                                                        task.object("ContainerSpec"),
+                                                        stored.container(),
+                                                        sent.container())));
+        return labelsAndMode(exchange, task, stored, completed);
+    }
+
+    /// Keeps the members that Docker's API lacks, unless the request names them.
+    private static ContainerSpec container(
+            Exchange exchange, Fields body, ContainerSpec stored, ContainerSpec sent) {
+        ContainerSpec spec =
+                ContainerFeatures.CURRENT.restore(
+                        stored,
+                        sent,
+                        name ->
+                                !body.has(
+                                        Character.toUpperCase(name.charAt(0)) + name.substring(1)));
+        // Before API 1.44, the SELinux context was the only security option.
+        if (!exchange.version().before(44)
+                || Stream.of("NoNewPrivileges", "Seccomp", "AppArmor")
+                        .anyMatch(body.object("Privileges")::has)) {
+            return spec;
+        }
+        Privileges kept = stored.privileges();
+        return spec.change()
+                .privileges(
+                        new Privileges(
+                                kept.noNewPrivileges(),
+                                kept.seccomp(),
+                                kept.seccompProfile(),
+                                kept.appArmor(),
+                                sent.privileges().selinux()))
+                .build();
+    }
+
+    private static PreservedSettings labelsAndMode(
+            Exchange exchange, Fields task, ServiceSpec stored, ServiceSpec sent) {
         // An inspected spec has a runtime, and one converted from a compose file has none.
         boolean edited = !task.text("Runtime").isEmpty();
         boolean dropsDefaults =

@@ -6,6 +6,7 @@ import belt.http.dto.ServiceJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.http.swarm.node.ClientRole;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -13,6 +14,8 @@ import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
 import belt.model.ClusterRestore;
 import belt.model.ContainerFeatures;
+import belt.model.HostAccess;
+import belt.model.ResourceAccess.Level;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -119,6 +122,7 @@ public final class ServicesApi {
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
         ServiceCheck.check(spec);
         ReservedObjects.checkService(exchange, cluster.store(), spec);
+        checkHostAccess(exchange, cluster, spec);
         NodePorts.check(spec, null);
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
@@ -129,6 +133,22 @@ public final class ServicesApi {
                             o.text("ID", id.value());
                             o.nothing("Warnings");
                         }));
+    }
+
+    /// Applies to every change of such a service, since a new image or command inherits its access.
+    private static void checkHostAccess(
+            Exchange exchange, LocalNode.Standing.Leading cluster, @Nullable ServiceSpec spec) {
+        if (spec == null) {
+            return;
+        }
+        List<String> access = HostAccess.restricted(spec.container());
+        if (!access.isEmpty()) {
+            ClientRole.of(exchange, cluster.store())
+                    .require(
+                            Level.ADMIN,
+                            "service %s has host access (%s): this request"
+                                    .formatted(spec.name(), String.join(", ", access)));
+        }
     }
 
     private static ServiceSpec read(Exchange exchange, Fields body) {
@@ -157,7 +177,9 @@ public final class ServicesApi {
         var warnings = new ArrayList<String>();
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
         ReservedObjects.checkService(exchange, cluster.store(), service.spec());
+        checkHostAccess(exchange, cluster, service.spec());
         if (back) {
+            checkHostAccess(exchange, cluster, service.previousSpec());
             cluster.control().rollbackService(service.id(), version);
         } else {
             // Docker gives a spec without a name a random one, then rejects it as a rename
@@ -167,6 +189,7 @@ public final class ServicesApi {
             warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);
             ReservedObjects.checkService(exchange, cluster.store(), spec);
+            checkHostAccess(exchange, cluster, spec);
             NodePorts.check(spec, service.spec());
             refuseBackupInTrial(cluster, service, spec);
             Secret sentAuth = registryAuth(exchange);

@@ -1,0 +1,134 @@
+package belt.operations.applications.compose;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Turns `container_name` and `links` into network aliases, and checks `network_mode` and static addresses.
+record NetworkKeys(Map<String, LocatedService> services) {
+    static final List<String> ADDRESSES = List.of("ipv4_address", "ipv6_address");
+
+    void resolve() {
+        for (LocatedService service : services.values()) {
+            checkMode(service);
+            String name = service.keys().text("container_name");
+            for (String network : service.networks()) {
+                ADDRESSES.forEach(key -> removeAddress(service, network, key));
+                if (!name.isEmpty()) {
+                    addAlias(service, network, name);
+                }
+            }
+        }
+        for (LocatedService service : services.values()) {
+            service.keys().texts("links").forEach(link -> link(service, link));
+            for (String link : service.keys().texts("external_links")) {
+                if (target(link).equals(alias(link))) {
+                    service.ignore(
+                            "external_links",
+                            target(link) + " is reachable only on a shared external network");
+                } else {
+                    service.reject(
+                            "external_links",
+                            "give "
+                                    + target(link)
+                                    + " the alias "
+                                    + alias(link)
+                                    + " on a shared external network instead");
+                }
+            }
+        }
+    }
+
+    private static void checkMode(LocatedService service) {
+        String mode = service.keys().text("network_mode");
+        if (!mode.isEmpty() && !service.networks().isEmpty()) {
+            service.reject(
+                    "network_mode", "it cannot be combined with networks; remove one of them");
+        }
+        if (Set.of("host", "none").contains(mode) && !service.keys().objects("ports").isEmpty()) {
+            service.ignore("ports", "network_mode is " + mode);
+            service.keys().remove("ports");
+        }
+    }
+
+    private void removeAddress(LocatedService service, String network, String key) {
+        String address = service.keys().text("networks", network, key);
+        if (address.isEmpty()) {
+            return;
+        }
+        service.keys().remove("networks", network, key);
+        Pattern use = Pattern.compile("(?<![0-9.])" + Pattern.quote(address) + "(?![0-9a-f])");
+        List<String> users =
+                services.values().stream()
+                        .filter(other -> use.matcher(other.keys().members().toString()).find())
+                        .map(LocatedService::name)
+                        .toList();
+        String path = "networks." + network + "." + key;
+        String reason =
+                "the cluster assigns addresses; use the name "
+                        + service.name()
+                        + " instead of "
+                        + address;
+        if (users.isEmpty()) {
+            service.ignore(path, reason);
+        } else {
+            service.reject(path, reason + " in " + String.join(", ", users));
+        }
+    }
+
+    /// Unlike a link, an alias is visible to the whole network, so it must be unique there.
+    private void link(LocatedService service, String link) {
+        LocatedService target = services.get(target(link));
+        if (target == null) {
+            service.reject("links", target(link) + " is not an enabled service");
+            return;
+        }
+        service.dependOn(target.name());
+        String alias = alias(link);
+        List<String> shared =
+                service.networks().stream().filter(target.networks()::contains).toList();
+        if (shared.isEmpty() && service.keys().has("network_mode")) {
+            service.reject(
+                    "links",
+                    "it needs a network shared with " + target.name() + "; remove network_mode");
+        }
+        for (String network : shared) {
+            for (LocatedService other : services.values()) {
+                if (!other.name().equals(target.name())
+                        && hasName(other, network, alias)
+                        && !hasName(target, network, alias)) {
+                    service.reject(
+                            "links",
+                            alias
+                                    + " already refers to "
+                                    + other.name()
+                                    + " on network "
+                                    + network
+                                    + "; choose another alias");
+                }
+            }
+            addAlias(target, network, alias);
+        }
+    }
+
+    private static boolean hasName(LocatedService service, String network, String name) {
+        return service.networks().contains(network)
+                && (service.name().equals(name)
+                        || service.keys().texts("networks", network, "aliases").contains(name));
+    }
+
+    private static void addAlias(LocatedService service, String network, String alias) {
+        if (!hasName(service, network, alias)) {
+            service.append(alias, "networks", network, "aliases");
+        }
+    }
+
+    private static String target(String link) {
+        return link.replaceFirst(":.*", "");
+    }
+
+    private static String alias(String link) {
+        return link.substring(link.indexOf(':') + 1);
+    }
+}
