@@ -25,6 +25,7 @@ final class BeltRun {
     InstantSource clock = InstantSource.system();
     Tree tree = Belt.tree();
     private final Path folder;
+    private volatile ByteArrayOutputStream stdout = new ByteArrayOutputStream();
     private volatile ByteArrayOutputStream stderr = new ByteArrayOutputStream();
 
     BeltRun(Path folder) {
@@ -44,6 +45,11 @@ final class BeltRun {
                 .println(heading + "\n" + out + err);
     }
 
+    /// What a command that runs on another thread has printed.
+    String outSoFar() {
+        return stdout.toString(StandardCharsets.UTF_8);
+    }
+
     /// What a command that runs on another thread has said.
     String errSoFar() {
         return stderr.toString(StandardCharsets.UTF_8);
@@ -53,7 +59,7 @@ final class BeltRun {
     ///
     /// @return its exit code
     int run(String... words) {
-        var stdout = new ByteArrayOutputStream();
+        stdout = new ByteArrayOutputStream();
         stderr = new ByteArrayOutputStream();
         int was =
                 Belt.run(

@@ -238,6 +238,7 @@ final class CommandLines {
                     shell
                     op attach 7
                     exec web sh
+                    port-forward web 80
                     scp play.yaml node1:play.yaml
                     ssh node1 reboot
                     machine ssh node1 reboot

@@ -13,8 +13,10 @@ import belt.model.DeviceRequest;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
+import belt.model.PrivatePort;
 import belt.model.Privileges;
 import belt.model.ProjectMount;
+import belt.model.Protocol;
 import belt.model.Resources;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
@@ -155,11 +157,16 @@ class ContainerFieldsTest {
                             "projectMounts",
                             List.of(new ProjectMount("./html", "files", true)),
                             null,
-                            null));
+                            null),
+                    new Sample(
+                            "privatePorts",
+                            List.of(new PrivatePort("::1", 8080, 80, Protocol.UDP)),
+                            "ports: ['[::1]:8080:80/udp']",
+                            "-p [::1]:8080:80/udp"));
 
-    /// The agent passes these to the engine as labels and mounts of its own.
+    /// The agent implements these itself, or passes them to the engine as labels and mounts.
     private static final Set<String> CONVERTED_BY_AGENT =
-            Set.of("labels", "secrets", "configs", "projectMounts");
+            Set.of("labels", "secrets", "configs", "projectMounts", "privatePorts");
 
     private static final List<RecordComponent> COMPONENTS =
             List.of(ContainerSpec.class.getRecordComponents());

@@ -16,7 +16,8 @@ public final class ArgumentSyntax {
         int required = 0;
         boolean repeated = false;
         for (String word : words) {
-            if (!word.startsWith("[")) {
+            // In `[LOCAL:]PORT`, only the prefix is optional.
+            if (!word.startsWith("[") || word.matches("\\[\\w+:]\\w+…?")) {
                 required++;
             }
             repeated |= word.contains("…");

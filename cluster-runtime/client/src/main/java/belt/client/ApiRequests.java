@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.client.link.Connection;
 import belt.client.link.Patience;
+import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -104,6 +105,11 @@ final class ApiRequests {
 
     Connection.Answer open(String path) {
         return wire.open(path);
+    }
+
+    TcpTunnel upgrade(String path) {
+        policy.requireAllowed("POST", path, place());
+        return wire.upgrade(path);
     }
 
     void upload(String path, Upload body, String headers, Consumer<String> lines) {

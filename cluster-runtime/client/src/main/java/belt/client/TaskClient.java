@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.NOTHING;
 import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
 
+import belt.client.link.TcpTunnel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,5 +48,22 @@ public final class TaskClient {
     /// @param name id, or id prefix
     public TaskSummary require(String name) {
         return new TaskDecoder().decode(api.getObject("/tasks/" + word(name)));
+    }
+
+    /// Connects to a TCP port of a task that runs on this client's node.
+    ///
+    /// @throws BeltException.Conflict if the task is not running there
+    /// @throws BeltException.OperationFailed if the port does not accept the connection
+    public TcpTunnel connect(String task, int port) {
+        return api.requireSupport(() -> api.upgrade(portPath(task, port)));
+    }
+
+    /// Checks the role and the node's version as {@link #connect} does, without connecting to the task.
+    public void checkConnect(String task, int port) {
+        api.requireSupport(() -> api.post(portPath(task, port)));
+    }
+
+    private static String portPath(String task, int port) {
+        return "/belt/v1/tasks/" + word(task) + "/ports/" + port;
     }
 }

@@ -72,12 +72,7 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
         try (var knock = new Socket()) {
             // a machine that has rebooted accepts the knock, and resets this connection at the next
             // probe
-            plain.setKeepAlive(true);
-            if (plain.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-                int seconds = Math.clamp(timeout.toSeconds(), 1, 60);
-                plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
-                plain.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
-            }
+            keepAlive(timeout);
             knock.connect(plain.getRemoteSocketAddress(), Math.toIntExact(timeout.toMillis()));
             return true;
         } catch (ConnectException _) {
@@ -95,6 +90,21 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
             socket.shutdownOutput();
         } catch (IOException _) {
             // the connection is not needed any more
+        }
+    }
+
+    @Override
+    public void shutdownOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
+    @Override
+    public void keepAlive(Duration interval) throws IOException {
+        plain.setKeepAlive(true);
+        if (plain.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            int seconds = Math.clamp(interval.toSeconds(), 1, 60);
+            plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
+            plain.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
         }
     }
 }

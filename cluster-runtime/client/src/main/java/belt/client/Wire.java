@@ -3,6 +3,7 @@ package belt.client;
 import belt.client.link.Connection;
 import belt.client.link.Patience;
 import belt.client.link.Route;
+import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -202,6 +203,30 @@ final class Wire implements AutoCloseable {
             connection.waitForEver();
             return new Connection.Answer(
                     answer.status(), answer.headers(), new OwningStream(answer.body(), connection));
+        } catch (IOException e) {
+            connection.close();
+            throw lost(e);
+        }
+    }
+
+    /// Sends a request that turns its connection into a byte stream.
+    TcpTunnel upgrade(String path) {
+        Connection connection = connect(usual);
+        try {
+            Connection.Answer answer =
+                    connection.exchange(
+                            "POST",
+                            path,
+                            place(),
+                            new byte[0],
+                            usual,
+                            "Connection: Upgrade\r\nUpgrade: tcp\r\n");
+            if (answer.status() == 101) {
+                return connection.upgraded();
+            }
+            try (connection) {
+                throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
+            }
         } catch (IOException e) {
             connection.close();
             throw lost(e);

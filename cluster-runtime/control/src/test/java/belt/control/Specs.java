@@ -5,6 +5,7 @@ import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterId;
 import belt.model.ClusterSpec;
+import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
 import belt.model.EndpointSpec;
 import belt.model.EngineDescription;
@@ -365,5 +366,11 @@ public final class Specs {
                 NodeDescription.FILES,
                 NodeDescription.VOLUMES,
                 NodeDescription.STATE_RESOURCES);
+    }
+
+    /// The node with a beltd that supports every container setting.
+    public static Node withContainerFeatures(Node node) {
+        return withFeatures(
+                node, List.of(), ContainerFeatures.CURRENT.supported().toArray(String[]::new));
     }
 }

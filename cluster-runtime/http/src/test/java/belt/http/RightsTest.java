@@ -8,11 +8,15 @@ import belt.http.server.ApiServer;
 import belt.http.server.Listener;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.http.swarm.node.LocalTask;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.FakeLogs;
 import belt.http.testkit.ScriptedEngine;
 import belt.http.testkit.StoredCluster;
 import belt.http.testkit.TlsCaller;
+import belt.model.ServiceSpec;
+import belt.model.group.GroupLabels;
+import belt.model.route.ProxyLabels;
 import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.Credentials;
@@ -25,6 +29,7 @@ import belt.pki.Pem;
 import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentKeyManager;
 import belt.pki.tls.TlsContexts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -178,11 +183,12 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                // networks, images and claims belong to deployments; resources are checked by kind
+                // networks, tasks, images and claims belong to deployments; resources are checked
+                // by kind
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|images|claims|resources)).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|claims|resources)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
@@ -227,6 +233,30 @@ class RightsTest {
                     .isEqualTo(403);
             assertThat(deployer.ask("POST", "/containers/web/exec", "").status()).isEqualTo(200);
             assertThat(admin.ask("POST", "/containers/vpn/exec", "").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void onlyAdminsConnectToTheNodeAndToBeltsOwnServices() throws Exception {
+        for (String name : List.of("db", "host", ProxyLabels.SERVICE, GroupLabels.SERVICE)) {
+            cluster.localTasks.put(
+                    name,
+                    new LocalTask(
+                            ServiceSpec.ofImage(name, "hello"),
+                            name.equals("host"),
+                            _ -> {
+                                throw new IOException("not listening");
+                            }));
+            for (OperatorRole role : OperatorRole.values()) {
+                boolean allowed =
+                        role == OperatorRole.ADMIN
+                                || (role == OperatorRole.DEPLOY && name.equals("db"));
+                try (TlsCaller ada = connect(operator(role))) {
+                    assertThat(ada.ask("POST", "/belt/v1/tasks/" + name + "/ports/80", "").status())
+                            .as("%s to %s", role, name)
+                            .isEqualTo(allowed ? 204 : 403);
+                }
+            }
         }
     }
 }

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ociRuntime a runtime that is configured in the engine; empty = the engine's default
 /// @param selinuxRelabel `z` (shared) or `Z` (private), by the target of a bind mount
 /// @param projectMounts the shipped files that some of the mounts contain
+/// @param privatePorts kept apart from the published ports, so that an older version cannot mistake one for a public port
 public record ContainerSpec(
         String image,
         Map<String, String> labels,
@@ -82,7 +83,8 @@ public record ContainerSpec(
         List<DeviceRequest> deviceRequests,
         String ociRuntime,
         Map<String, String> selinuxRelabel,
-        List<ProjectMount> projectMounts) {
+        List<ProjectMount> projectMounts,
+        List<PrivatePort> privatePorts) {
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 
@@ -97,6 +99,7 @@ public record ContainerSpec(
         env = List.copyOf(env);
         groups = List.copyOf(groups);
         hosts = List.copyOf(hosts);
+        privatePorts = List.copyOf(privatePorts);
         mounts = List.copyOf(mounts);
         projectMounts = List.copyOf(projectMounts);
         secrets = List.copyOf(secrets);

@@ -44,6 +44,7 @@ public final class ContainerSpecBuilder {
     private List<DeviceRequest> deviceRequests = List.of();
     private String ociRuntime = "";
     private Map<String, String> selinuxRelabel = Map.of();
+    private List<PrivatePort> privatePorts = List.of();
 
     ContainerSpecBuilder() {}
 
@@ -85,6 +86,7 @@ public final class ContainerSpecBuilder {
         deviceRequests = from.deviceRequests();
         ociRuntime = from.ociRuntime();
         selinuxRelabel = from.selinuxRelabel();
+        privatePorts = from.privatePorts();
     }
 
     public ContainerSpecBuilder image(String value) {
@@ -272,6 +274,11 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder privatePorts(List<PrivatePort> value) {
+        privatePorts = value;
+        return this;
+    }
+
     public ContainerSpec build() {
         return new ContainerSpec(
                 image,
@@ -310,6 +317,7 @@ public final class ContainerSpecBuilder {
                 deviceRequests,
                 ociRuntime,
                 selinuxRelabel,
-                projectMounts);
+                projectMounts,
+                privatePorts);
     }
 }

@@ -253,6 +253,14 @@ public record ServiceSpec(
         return withEndpoint(new EndpointSpec(endpointMode(), ports));
     }
 
+    public List<PrivatePort> privatePorts() {
+        return container().privatePorts();
+    }
+
+    public ServiceSpec withPrivatePorts(List<PrivatePort> ports) {
+        return changeContainer(container -> container.privatePorts(ports));
+    }
+
     public ServiceSpec changeTask(UnaryOperator<TaskSpec> change) {
         return withTask(change.apply(task));
     }

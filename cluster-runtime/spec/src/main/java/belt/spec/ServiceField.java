@@ -16,6 +16,7 @@ public enum ServiceField {
     ROLLBACK("rollback_config", "deploy.rollback_config"),
     ENDPOINT_MODE("endpoint_mode", "deploy.endpoint_mode"),
     PORTS("ports"),
+    PRIVATE_PORTS("private_ports", "ports"),
     RUNTIME("runtime"),
     MEMORY("memory", "deploy.resources.limits.memory"),
     CPUS("cpus", "deploy.resources.limits.cpus"),
@@ -110,6 +111,7 @@ public enum ServiceField {
             case ROLLBACK -> spec.rollback();
             case ENDPOINT_MODE -> spec.endpointMode();
             case PORTS -> spec.ports();
+            case PRIVATE_PORTS -> spec.privatePorts();
             case RUNTIME -> spec.task().runtime();
             case MEMORY -> spec.task().limits().memoryBytes();
             case CPUS -> spec.task().limits().nanoCpus();
@@ -176,6 +178,7 @@ public enum ServiceField {
             case ENDPOINT_MODE ->
                     to.withEndpoint(new EndpointSpec(from.endpointMode(), to.ports()));
             case PORTS -> to.withPorts(from.ports());
+            case PRIVATE_PORTS -> to.withPrivatePorts(from.privatePorts());
             case RUNTIME -> to.withTask(task.withRuntime(from.task().runtime()));
             case MEMORY ->
                     to.withTask(

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.PortExposure;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
@@ -17,6 +18,12 @@ record FileSteps(
         Reporter out) {
     List<UpStep> plan(ClusterFile file, CurrentState current) throws InterruptedException {
         Feasibility.check(file.largest(), current);
+        for (ClusterFile.Service service : file.services()) {
+            var present = current.services().get(service.name());
+            PortExposure.of(service.wanted(), present == null ? List.of() : present.live().ports())
+                    .warnings()
+                    .forEach(out::warnOnce);
+        }
         cpus.check(file, current);
         boolean grows =
                 !current.nodes().isEmpty() && !current.nodes().keySet().containsAll(file.names());

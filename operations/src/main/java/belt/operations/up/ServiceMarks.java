@@ -4,6 +4,7 @@ import belt.model.ServiceSpec;
 import belt.operations.applications.stack.AppliedService;
 import belt.operations.applications.stack.ClaimRequest;
 import belt.operations.applications.stack.PartialOwnership;
+import belt.operations.applications.stack.PortExposure;
 import belt.operations.applications.stack.Reconciler;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.Set;
@@ -19,9 +20,10 @@ final class ServiceMarks {
 
     /// What becomes of a service that exists, with its new marks.
     static Reconciler.Result merged(ServiceSpec live, ClusterFile.Service service) {
+        ServiceSpec wanted = PortExposure.of(service.wanted(), live.ports()).spec();
         return Reconciler.reconcile(
                 live,
-                withRecord(service),
+                withRecord(new ClusterFile.Service(wanted, service.given(), service.where())),
                 new PartialOwnership(service.given(), last(live, service)));
     }
 

@@ -4,6 +4,7 @@ import belt.client.PublishedPort;
 import belt.core.Words;
 import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
+import belt.operations.applications.stack.PortExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
 import belt.operations.machines.firewall.RuleChange;
@@ -428,6 +429,7 @@ public sealed interface UpStep extends Step<UpTarget> {
                         ? ", one on every node"
                         : ", " + Words.count((int) wanted.replicas(), "replica"));
         PublishedPort.in(wanted).forEach(port -> text.append(", ").append(port));
+        PortExposure.describe(wanted).forEach(port -> text.append(", ").append(port));
         return text.toString();
     }
 }

@@ -149,4 +149,23 @@ class ServiceMarksTest {
         assertThat(ServiceMarks.merged(live, wanted).changes())
                 .containsExactly("without read_only");
     }
+
+    @Test
+    void aPortWithAnAddressIsPublicOnlyWhereItAlreadyWas() {
+        ClusterFile.Service file =
+                wanted("{image: hello, ports: ['127.0.0.1:81:81', '[::1]:82:82']}");
+        ServiceSpec fresh = ServiceMarks.marked(file);
+        assertThat(fresh.ports()).isEmpty();
+        assertThat(fresh.privatePorts()).hasSize(2);
+        assertThat(ServiceMarks.merged(fresh, file).changes()).isEmpty();
+
+        ServiceSpec live = ServiceMarks.marked(wanted("{image: hello, ports: ['81:81']}"));
+        ServiceSpec merged = ServiceMarks.merged(live, file).spec();
+        assertThat(merged.ports()).isEqualTo(live.ports());
+        assertThat(merged.privatePorts()).hasToString("[[::1]:82:82/tcp]");
+
+        ServiceSpec removed = ServiceMarks.merged(merged, wanted("{image: hello}")).spec();
+        assertThat(removed.ports()).isEmpty();
+        assertThat(removed.privatePorts()).isEmpty();
+    }
 }

@@ -9,11 +9,15 @@ import org.jspecify.annotations.Nullable;
 public final class NetCommands implements Catalog {
     @Override
     public List<String> names() {
-        return List.of("net explain");
+        return List.of("net explain", "port-forward");
     }
 
     @Override
     public @Nullable Command find(String name) {
-        return name.equals("net explain") ? new NetExplain() : null;
+        return switch (name) {
+            case "net explain" -> new NetExplain();
+            case "port-forward" -> new PortForward();
+            default -> null;
+        };
     }
 }

@@ -20,6 +20,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.EnvFile;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.stack.HostAccessPlan;
+import belt.operations.applications.stack.PortExposure;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
@@ -112,6 +113,7 @@ final class ServiceCreate implements Command {
             call.apis().manager().client().services().requireSupport(wanted);
         }
         warnOfLateOptions(call);
+        PortExposure.of(wanted, List.of()).warnings().forEach(call.out()::warn);
         return Execution.of(call, planned(wanted))
                 .binding(SpecCodec.SERVICE.toJson(wanted))
                 .guarded(() -> {
@@ -148,6 +150,7 @@ final class ServiceCreate implements Command {
                                 .append(port.target())
                                 .append('/')
                                 .append(port.protocol()));
+        PortExposure.describe(service).forEach(port -> text.append(", ").append(port));
         return HostAccessPlan.highlight(
                 PlannedChange.create(
                         "service",
@@ -196,9 +199,11 @@ final class ServiceCreate implements Command {
                         .changeContainer(
                                 container -> container.env(environment(call, variables(call))))
                         .withConstraints(call.get(constraint))
-                        .withPorts(Ports.configs(call.get(publish)))
                         .withMode(serviceMode(call));
-        return lists.apply(call, flags.apply(call, spec), List.of());
+        return lists.apply(
+                call,
+                flags.apply(call, Ports.change(spec, List.of(), call.get(publish))),
+                List.of());
     }
 
     private ServiceMode serviceMode(Call call) {

@@ -22,14 +22,14 @@ public final class ServiceTable {
                 .column("REPLICAS", ServiceTable::replicas)
                 .tinted(service -> service.missing() == 0 ? Tint.GOOD : Tint.NOTICE)
                 .column("IMAGE", ServiceTable::image)
-                .column("PORTS", service -> Ports.text(service.ports()))
+                .column("PORTS", service -> Ports.text(service))
                 .data(ServiceTable::data)
                 .field("ID", service -> TaskTable.id(service.id(), false))
                 .field("Name", ServiceSummary::name)
                 .field("Mode", ServiceSummary::mode)
                 .field("Replicas", ServiceTable::replicas)
                 .field("Image", ServiceTable::image)
-                .field("Ports", service -> Ports.text(service.ports()));
+                .field("Ports", service -> Ports.text(service));
     }
 
     private static String replicas(ServiceSummary service) {

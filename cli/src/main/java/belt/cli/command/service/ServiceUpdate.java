@@ -12,7 +12,6 @@ import belt.client.Preflight;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
-import belt.model.PortConfig;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
@@ -197,27 +196,13 @@ final class ServiceUpdate implements Command {
     }
 
     private ServiceSpec withPorts(Call call, ServiceSpec spec) {
-        List<PortConfig> gone = Ports.configs(call.get(publishRm));
-        List<PortConfig> added = Ports.configs(call.get(publishAdd));
-        if (gone.isEmpty() && added.isEmpty()) {
-            return spec;
-        }
-        var ports = new ArrayList<>(spec.ports());
-        ports.removeIf(port ->
-                gone.stream().anyMatch(each -> same(each, port))
-                        || added.stream().anyMatch(each -> same(each, port)));
-        ports.addAll(added);
-        return spec.withPorts(ports);
+        return call.get(publishRm).isEmpty() && call.get(publishAdd).isEmpty()
+                ? spec
+                : Ports.change(spec, call.get(publishRm), call.get(publishAdd));
     }
 
     private static String key(String pair) {
         int equals = pair.indexOf('=');
         return equals < 0 ? pair : pair.substring(0, equals);
-    }
-
-    private static boolean same(PortConfig a, PortConfig b) {
-        return a.target() == b.target()
-                && a.protocol().equals(b.protocol())
-                && (a.published() == 0 || a.published() == b.published());
     }
 }

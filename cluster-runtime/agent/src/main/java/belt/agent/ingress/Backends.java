@@ -1,15 +1,27 @@
 package belt.agent.ingress;
 
 import belt.api.NetworkMessage.Backend;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Round-robin over one port's backends. A backend that did not respond is tried last for a moment, but never skipped:
 /// when all have failed, all are tried.
-final class Backends {
+final class Backends implements Destination {
+    private static final Logger LOG = LoggerFactory.getLogger(Backends.class);
+
+    /// How long a backend may take to accept; a vanished node sends no response at all.
+    private static final int CONNECT_MILLIS = 2_000;
+
     private static final long AVOID_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final AtomicInteger turn = new AtomicInteger();
@@ -47,5 +59,35 @@ final class Backends {
 
     void answered(Backend backend) {
         failed.remove(backend);
+    }
+
+    @Override
+    public Optional<Socket> connect() {
+        for (Backend backend : inTurn(System.nanoTime())) {
+            try {
+                var socket = new Socket();
+                // A socket that fails to connect closes itself.
+                socket.connect(
+                        new InetSocketAddress(backend.address(), backend.port()), CONNECT_MILLIS);
+                answered(backend);
+                return Optional.of(socket);
+            } catch (IOException e) {
+                failed(backend, System.nanoTime());
+                LOG.debug("backend {} failed: {}", backend, e.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Flow> openFlow() throws IOException {
+        List<Backend> choice = inTurn(System.nanoTime());
+        if (choice.isEmpty()) {
+            return Optional.empty();
+        }
+        Backend backend = choice.getFirst();
+        var socket = new DatagramSocket();
+        socket.connect(new InetSocketAddress(backend.address(), backend.port()));
+        return Optional.of(new Flow(socket, () -> failed(backend, System.nanoTime())));
     }
 }

@@ -5,6 +5,7 @@ import belt.api.NetworkMessage.IngressPort;
 import belt.api.NetworkMessage.IngressTable;
 import belt.model.Protocol;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,8 +149,10 @@ public final class IngressForwarder implements AutoCloseable {
     private void tryOpen(Key key, Served served) {
         Listener listener =
                 switch (key.protocol()) {
-                    case TCP -> new TcpListener(key.port(), served.backends, timer);
-                    case UDP -> new UdpListener(key.port(), served.backends);
+                    case TCP ->
+                            new TcpListener(
+                                    new InetSocketAddress(key.port()), served.backends, timer);
+                    case UDP -> new UdpListener(new InetSocketAddress(key.port()), served.backends);
                     case SCTP -> null;
                 };
         if (listener == null) {

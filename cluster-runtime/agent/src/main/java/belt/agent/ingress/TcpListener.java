@@ -1,7 +1,6 @@
 package belt.agent.ingress;
 
 import belt.agent.timer.Timer;
-import belt.api.NetworkMessage.Backend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,17 +23,16 @@ final class TcpListener implements Listener {
     private static final int BUFFER = 16 * 1024;
     private static final Duration BREATH = Duration.ofMillis(100);
 
-    /// How long a backend may take to accept; a vanished node sends no response at all.
-    private static final int CONNECT_MILLIS = 2_000;
-
     private final int port;
-    private final Backends backends;
+    private final InetSocketAddress address;
+    private final Destination destination;
     private final Timer timer;
     private volatile @Nullable ServerSocketChannel channel;
 
-    TcpListener(int port, Backends backends, Timer timer) {
-        this.port = port;
-        this.backends = backends;
+    TcpListener(InetSocketAddress address, Destination destination, Timer timer) {
+        this.port = address.getPort();
+        this.address = address;
+        this.destination = destination;
         this.timer = timer;
     }
 
@@ -43,7 +41,7 @@ final class TcpListener implements Listener {
         ServerSocketChannel fresh = ServerSocketChannel.open();
         try {
             fresh.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            fresh.bind(new InetSocketAddress(port), BACKLOG);
+            fresh.bind(address, BACKLOG);
         } catch (IOException e) {
             fresh.close();
             throw e;
@@ -73,7 +71,7 @@ final class TcpListener implements Listener {
 
     private void serve(Socket client) {
         try (client) {
-            Optional<Socket> found = connect();
+            Optional<Socket> found = destination.connect();
             if (found.isEmpty()) {
                 client.setSoLinger(
                         true, 0); // a reset signals "no backend" where a close would signal "done"
@@ -82,6 +80,8 @@ final class TcpListener implements Listener {
             try (Socket backend = found.get()) {
                 client.setTcpNoDelay(true);
                 client.setKeepAlive(true);
+                backend.setTcpNoDelay(true);
+                backend.setKeepAlive(true);
                 Thread back =
                         Thread.ofVirtual()
                                 .name("ingress back " + port)
@@ -94,25 +94,6 @@ final class TcpListener implements Listener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private Optional<Socket> connect() {
-        for (Backend backend : backends.inTurn(System.nanoTime())) {
-            var socket = new Socket();
-            try {
-                socket.connect(
-                        new InetSocketAddress(backend.address(), backend.port()), CONNECT_MILLIS);
-                socket.setTcpNoDelay(true);
-                socket.setKeepAlive(true);
-                backends.answered(backend);
-                return Optional.of(socket);
-            } catch (IOException e) {
-                backends.failed(backend, System.nanoTime());
-                close(socket);
-                LOG.debug("backend {} of port {} failed: {}", backend, port, e.getMessage());
-            }
-        }
-        return Optional.empty();
     }
 
     private static void copy(Socket from, Socket to) {

@@ -1,6 +1,5 @@
 package belt.agent.ingress;
 
-import belt.api.NetworkMessage.Backend;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -8,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,19 +24,21 @@ final class UdpListener implements Listener {
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     private final int port;
-    private final Backends backends;
+    private final InetSocketAddress address;
+    private final Destination destination;
     private final ConcurrentHashMap<SocketAddress, DatagramSocket> flows =
             new ConcurrentHashMap<>();
     private volatile @Nullable DatagramSocket socket;
 
-    UdpListener(int port, Backends backends) {
-        this.port = port;
-        this.backends = backends;
+    UdpListener(InetSocketAddress address, Destination destination) {
+        this.port = address.getPort();
+        this.address = address;
+        this.destination = destination;
     }
 
     @Override
     public void open() throws IOException {
-        var fresh = new DatagramSocket(new InetSocketAddress(port));
+        var fresh = new DatagramSocket(address);
         socket = fresh;
         Thread.ofVirtual().name("ingress udp " + port).start(() -> receive(fresh));
     }
@@ -49,6 +50,9 @@ final class UdpListener implements Listener {
             try {
                 from.receive(packet);
                 forward(from, packet);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
             } catch (IOException e) {
                 if (!from.isClosed()) {
                     LOG.debug("dropped a packet to published port {}: {}", port, e.getMessage());
@@ -57,7 +61,8 @@ final class UdpListener implements Listener {
         }
     }
 
-    private void forward(DatagramSocket from, DatagramPacket packet) throws IOException {
+    private void forward(DatagramSocket from, DatagramPacket packet)
+            throws IOException, InterruptedException {
         SocketAddress client = packet.getSocketAddress();
         DatagramSocket flow = flows.get(client);
         if (flow == null || flow.isClosed()) {
@@ -69,24 +74,23 @@ final class UdpListener implements Listener {
     }
 
     private @Nullable DatagramSocket begin(DatagramSocket answerFrom, SocketAddress client)
-            throws IOException {
-        List<Backend> choice = backends.inTurn(System.nanoTime());
-        if (choice.isEmpty() || flows.size() >= MAX_FLOWS) {
+            throws IOException, InterruptedException {
+        Optional<Destination.Flow> opened =
+                flows.size() < MAX_FLOWS ? destination.openFlow() : Optional.empty();
+        if (opened.isEmpty()) {
             return null; // dropped, as UDP does
         }
-        Backend backend = choice.getFirst();
-        var flow = new DatagramSocket();
-        flow.connect(new InetSocketAddress(backend.address(), backend.port()));
+        DatagramSocket flow = opened.get().socket();
         flow.setSoTimeout((int) IDLE.toMillis());
         flows.put(client, flow);
         Thread.ofVirtual()
                 .name("ingress udp back " + port)
-                .start(() -> answer(flow, backend, answerFrom, client));
+                .start(() -> answer(flow, opened.get().onRefusal(), answerFrom, client));
         return flow;
     }
 
     private void answer(
-            DatagramSocket flow, Backend backend, DatagramSocket from, SocketAddress client) {
+            DatagramSocket flow, Runnable onRefusal, DatagramSocket from, SocketAddress client) {
         byte[] buffer = new byte[MAX_DATAGRAM_BYTES];
         try (flow) {
             while (!from.isClosed()) {
@@ -97,7 +101,7 @@ final class UdpListener implements Listener {
         } catch (SocketTimeoutException e) {
             LOG.trace("flow to published port {} expired", port);
         } catch (IOException e) {
-            backends.failed(backend, System.nanoTime()); // reported as "connection refused"
+            onRefusal.run(); // reported as "connection refused"
         } finally {
             flows.remove(client, flow);
         }
@@ -109,6 +113,11 @@ final class UdpListener implements Listener {
         if (open != null) {
             open.close();
         }
+        closeFlows();
+    }
+
+    /// Makes each client choose a task again with its next datagram.
+    void closeFlows() {
         flows.values().forEach(DatagramSocket::close);
     }
 }

@@ -2,6 +2,7 @@ package belt.agent.task;
 
 import belt.model.ContainerStatus;
 import belt.model.ServiceId;
+import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import java.time.Instant;
 
@@ -9,8 +10,8 @@ import java.time.Instant;
 ///
 /// @param since by this node's clock
 public record RunningTask(
-        TaskId id,
-        ServiceId service,
-        String serviceName,
-        ContainerStatus container,
-        Instant since) {}
+        TaskId id, ServiceId service, ServiceSpec spec, ContainerStatus container, Instant since) {
+    public String serviceName() {
+        return spec.name();
+    }
+}

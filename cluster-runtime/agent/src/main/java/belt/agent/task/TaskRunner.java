@@ -1,5 +1,6 @@
 package belt.agent.task;
 
+import belt.agent.ingress.PrivatePorts;
 import belt.agent.timer.Timer;
 import belt.api.TaskMessage.AssignedTask;
 import belt.core.BeltException;
@@ -40,7 +41,8 @@ final class TaskRunner {
             Timer timer,
             InstantSource clock,
             StoppingTasks stopping,
-            VolumeGate volumes) {}
+            VolumeGate volumes,
+            PrivatePorts ports) {}
 
     private final TaskWork work;
     private final @Nullable Controller controller;
@@ -291,11 +293,15 @@ final class TaskRunner {
                 reached(TaskState.RUNNING, controller.start());
                 around.volumes().started(work);
             }
-            case WATCH -> watch(controller);
+            case WATCH -> {
+                reopenPorts();
+                watch(controller);
+            }
             case STOP -> reached(TaskState.SHUTDOWN, controller.stop());
             case REMOVE -> {
                 controller.stop();
                 stoppedForRemoval = true;
+                around.ports().release(work.id());
                 around.stopping().remove(work);
                 controller.remove();
                 forgetFiles();
@@ -308,11 +314,30 @@ final class TaskRunner {
     private void admit(Controller starting) throws InterruptedException {
         try {
             around.volumes().admit(work, () -> reached(TaskState.STARTING, null));
+            openPorts();
         } catch (BeltException.Unreachable e) {
             throw e;
         } catch (BeltException e) {
             starting.stop(); // it may have been started before beltd restarted
             throw e;
+        }
+    }
+
+    private void openPorts() {
+        around.ports()
+                .open(
+                        work.task().serviceId(),
+                        work.id(),
+                        work.spec().privatePorts(),
+                        () -> findRunning().map(RunningTask::container));
+    }
+
+    /// A port that was taken while beltd was not running is no reason to stop the task.
+    private void reopenPorts() {
+        try {
+            openPorts();
+        } catch (BeltException.Conflict e) {
+            LOG.warn("task {} has lost a private port: {}", work.name(), e.getMessage());
         }
     }
 
@@ -474,7 +499,7 @@ final class TaskRunner {
                         new RunningTask(
                                 work.id(),
                                 work.task().serviceId(),
-                                work.spec().name(),
+                                work.spec(),
                                 container,
                                 now.at()));
     }

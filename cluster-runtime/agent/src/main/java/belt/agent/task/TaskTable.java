@@ -1,5 +1,6 @@
 package belt.agent.task;
 
+import belt.agent.ingress.PrivatePorts;
 import belt.agent.timer.Timer;
 import belt.api.TaskMessage.AssignedTask;
 import belt.api.TaskMessage.Assignments;
@@ -68,11 +69,13 @@ public final class TaskTable implements AutoCloseable {
         this.timer = timer;
         this.clock = clock;
         this.shares = new ResourceShares(description, journal);
+        var ports = new PrivatePorts(timer);
         this.around =
                 new TaskRunner.Surroundings(
                         (task, status) -> {
                             if (status.state().terminal()) {
                                 shares.release(task);
+                                ports.release(task);
                             }
                             sink.report(task, status);
                         },
@@ -80,7 +83,8 @@ public final class TaskTable implements AutoCloseable {
                         timer,
                         clock,
                         new StoppingTasks(StoppingTasks.TIMEOUT),
-                        new VolumeGate(volumes, executor, this::allRunners));
+                        new VolumeGate(volumes, executor, this::allRunners),
+                        ports);
     }
 
     /// Restores the tasks of the journal, without contacting a manager.
@@ -191,6 +195,7 @@ public final class TaskTable implements AutoCloseable {
         lock.lock();
         try {
             runners.values().forEach(TaskRunner::abandon);
+            around.ports().close();
         } finally {
             lock.unlock();
         }

@@ -1,7 +1,9 @@
 package belt.agent.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.agent.ingress.TaskSockets;
 import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskFiles;
 import belt.agent.testing.FakeFiles;
@@ -10,11 +12,14 @@ import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.core.RandomId;
+import belt.linux.NetNamespace;
+import belt.model.ContainerStatus;
 import belt.model.Device;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
 import belt.model.PortConfig;
+import belt.model.PrivatePort;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.Resources;
@@ -23,11 +28,19 @@ import belt.model.TaskId;
 import belt.model.TaskRuntime;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -365,5 +378,83 @@ class ContainerIT {
         node.await(task, TaskState.COMPLETE);
 
         assertThat(log()).contains("mounted");
+    }
+
+    @Test
+    void aPrivatePortAnswersOnItsAddressOnlyAndSurvivesARestartOfTheAgent() throws Exception {
+        InetAddress address = InetAddress.ofLiteral("127.0.0.1");
+        PrivatePort port;
+        ServiceSpec spec;
+        try (var taken = new ServerSocket(0, 1, address)) {
+            port = new PrivatePort("127.0.0.1", taken.getLocalPort(), 80, Protocol.TCP);
+            spec =
+                    shell("exec busybox nc -ll -p 80 -e cat")
+                            .withPrivatePorts(
+                                    List.of(
+                                            port,
+                                            new PrivatePort(
+                                                    "127.0.0.1",
+                                                    port.published(),
+                                                    53,
+                                                    Protocol.UDP)));
+            String failing = RandomId.next();
+            node.run(failing, spec);
+            assertThat(node.await(failing, TaskState.FAILED).error())
+                    .contains("cannot bind " + port);
+            node.remove(failing);
+        }
+        node.run(task, spec);
+        long pid = Objects.requireNonNull(node.await(task, TaskState.RUNNING).container()).pid();
+        Wait.until("an echo", () -> echoes(port.socketAddress()));
+        assertThat(echoes(new InetSocketAddress("127.0.0.2", port.published()))).isFalse();
+        try (var inside = NetNamespace.of(pid).call(() -> new DatagramSocket(53));
+                var client = new DatagramSocket()) {
+            inside.setSoTimeout(20_000);
+            client.setSoTimeout(20_000);
+            var packet = new DatagramPacket(new byte[1], 1, port.socketAddress());
+            client.send(packet);
+            inside.receive(packet);
+            assertThat(packet.getAddress().isLoopbackAddress()).isFalse();
+            inside.send(packet);
+            client.receive(packet);
+        }
+
+        node.close();
+        node = newNode();
+        Wait.until("an echo after the restart", () -> echoes(port.socketAddress()));
+        node.remove(task);
+        new ServerSocket(port.published(), 1, address).close();
+    }
+
+    private static boolean echoes(InetSocketAddress address) {
+        try (var socket = new Socket(address.getAddress(), address.getPort())) {
+            socket.setSoTimeout(20_000);
+            socket.getOutputStream().write(7);
+            socket.shutdownOutput();
+            return socket.getInputStream().read() == 7;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Test
+    void aForwardedConnectionReachesAProgramThatListensOnLoopbackOnly() throws Exception {
+        node.run(task, shell("exec sleep 600"));
+        ContainerStatus container =
+                Objects.requireNonNull(node.await(task, TaskState.RUNNING).container());
+        TaskSockets sockets = TaskSockets.of(container);
+        assertThat(sockets.sharesNodeNetwork()).isFalse();
+        assertThatThrownBy(() -> sockets.connectAnywhere(80)).hasMessageContaining("refused");
+        try (var server =
+                        NetNamespace.of(container.pid())
+                                .call(() ->
+                                        new ServerSocket(
+                                                80, 1, InetAddress.ofLiteral("127.0.0.1")));
+                Socket client = sockets.connectAnywhere(80);
+                Socket peer = server.accept()) {
+            assertThat(peer.getPort()).isEqualTo(client.getLocalPort());
+        }
+        var reused = new ContainerStatus(container.containerId(), ProcessHandle.current().pid(), 0);
+        assertThatThrownBy(() -> TaskSockets.of(reused)).hasMessageContaining("stopped");
     }
 }

@@ -3,6 +3,7 @@ package belt.agent.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.task.RunningTask;
+import belt.agent.testing.Specs;
 import belt.model.ContainerStatus;
 import belt.model.ServiceId;
 import belt.model.TaskId;
@@ -24,7 +25,7 @@ class UsageTotalsTest {
         return new RunningTask(
                 new TaskId(id),
                 new ServiceId("s1"),
-                "web",
+                Specs.service(),
                 new ContainerStatus(id, 1, 0),
                 Instant.EPOCH);
     }

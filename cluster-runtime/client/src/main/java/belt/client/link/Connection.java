@@ -170,6 +170,14 @@ public final class Connection implements AutoCloseable {
         link.limitReads(Duration.ZERO);
     }
 
+    /// The byte stream that follows a response with status 101.
+    public TcpTunnel upgraded() throws IOException {
+        patience = null;
+        waitForEver();
+        link.keepAlive(Duration.ofSeconds(30));
+        return new TcpTunnel(in, link);
+    }
+
     private Answer answer(String method) throws IOException {
         String[] words = line(in).split(" ", 3);
         if (words.length < 2 || !words[0].startsWith("HTTP/1.")) {

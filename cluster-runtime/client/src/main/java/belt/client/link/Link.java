@@ -11,6 +11,12 @@ public interface Link extends AutoCloseable {
 
     OutputStream output();
 
+    /// Signals the end of the output; the input stays open.
+    void shutdownOutput() throws IOException;
+
+    /// Probes the connection whenever it has been idle for this long, so that routers keep it and its loss is noticed.
+    default void keepAlive(Duration interval) throws IOException {}
+
     /// Makes a read that waits longer fail with a `SocketTimeoutException`.
     ///
     /// @param timeout zero for none

@@ -42,4 +42,9 @@ public final class UnixLink implements Link {
             // it is closed all the same
         }
     }
+
+    @Override
+    public void shutdownOutput() throws IOException {
+        channel.shutdownOutput();
+    }
 }

@@ -19,6 +19,7 @@ import belt.model.ServiceVolumes;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.store.SpecNetworks;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -40,8 +41,21 @@ final class Need {
     /// @param specVersion the version of its spec
     record Key(ServiceId service, long specVersion) {}
 
+    /// Something that a task occupies among its node's ports.
+    sealed interface Port {}
+
     /// A port that only one task of a node can use.
-    record HostPort(Protocol protocol, int port) {}
+    record HostPort(Protocol protocol, int port) implements Port {}
+
+    /// A private port, which the tasks of one service can share.
+    ///
+    /// @param service null to count the tasks of all services
+    record SharedPort(Protocol protocol, InetSocketAddress address, @Nullable ServiceId service)
+            implements Port {
+        SharedPort ofAnyService() {
+            return new SharedPort(protocol, address, null);
+        }
+    }
 
     final Key key;
     final String serviceName;
@@ -50,6 +64,7 @@ final class Need {
     final long memoryBytes;
     final List<GenericResource> generic;
     final List<HostPort> hostPorts;
+    final List<SharedPort> privatePorts;
     final long maxReplicas;
     final List<String> spreadOver;
     final Eligibility eligibility;
@@ -83,6 +98,13 @@ final class Need {
         memoryBytes = reserved.memoryBytes();
         generic = reserved.generic();
         hostPorts = hostPorts(spec.endpoint());
+        privatePorts =
+                spec.privatePorts().stream()
+                        .filter(port -> port.published() != 0)
+                        .map(port ->
+                                new SharedPort(
+                                        port.protocol(), port.socketAddress(), key.service()))
+                        .toList();
         maxReplicas = placement.maxReplicas();
         spreadOver = placement.spreadOver();
         boolean engine = task.runtime() == TaskRuntime.CONTAINER;

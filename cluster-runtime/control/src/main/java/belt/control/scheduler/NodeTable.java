@@ -24,7 +24,7 @@ final class NodeTable {
     private final Map<NodeId, Integer> indexes = new HashMap<>();
     private final List<@Nullable Node> nodes = new ArrayList<>();
     private final List<Map<String, Long>> generics = new ArrayList<>();
-    private final List<Map<HostPort, Integer>> ports = new ArrayList<>();
+    private final List<Map<Need.Port, Integer>> ports = new ArrayList<>();
     private final Deque<Integer> holes = new ArrayDeque<>();
     private final BitSet usable = new BitSet();
     private final LoadOrder order = new LoadOrder();
@@ -145,9 +145,16 @@ final class NodeTable {
             }
         }
         for (HostPort port : need.hostPorts) {
-            ports.get(index)
-                    .merge(port, sign, (a, b) -> a + b == 0 ? null : Integer.valueOf(a + b));
+            reservePort(index, port, sign);
         }
+        for (Need.SharedPort port : need.privatePorts) {
+            reservePort(index, port, sign);
+            reservePort(index, port.ofAnyService(), sign);
+        }
+    }
+
+    private void reservePort(int index, Need.Port port, int sign) {
+        ports.get(index).merge(port, sign, (a, b) -> a + b == 0 ? null : Integer.valueOf(a + b));
     }
 
     private static @Nullable Long sumOrNull(Long a, Long b) {
@@ -189,6 +196,12 @@ final class NodeTable {
     }
 
     boolean hasPorts(int index, Need need) {
+        for (Need.SharedPort port : need.privatePorts) {
+            if (ports.get(index).containsKey(port.ofAnyService())
+                    && !ports.get(index).containsKey(port)) {
+                return false;
+            }
+        }
         for (HostPort port : need.hostPorts) {
             if (ports.get(index).containsKey(port)) {
                 return false;

@@ -17,6 +17,7 @@ import belt.model.NodeFit;
 import belt.model.Placement;
 import belt.model.Platform;
 import belt.model.PortConfig;
+import belt.model.PrivatePort;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.Resources;
@@ -472,5 +473,18 @@ class SchedulerTest {
         expectReason(web, "no suitable node");
         cluster.pass(Duration.ofSeconds(1));
         expectReason(web, "no suitable node (scheduling constraints not satisfied on 2 nodes)");
+    }
+
+    @Test
+    void onlyTasksOfOneServiceShareAPrivatePort() {
+        cluster.join(Specs.withContainerFeatures(Specs.node("node1")));
+        lead();
+        var ports = List.of(new PrivatePort("127.0.0.1", 8080, 80, Protocol.TCP));
+        ServiceId web = cluster.create(Specs.replicated("web", 3).withPrivatePorts(ports));
+        cluster.settle();
+        ServiceId other = cluster.create(Specs.replicated("other", 1).withPrivatePorts(ports));
+        cluster.settle();
+        assertThat(cluster.running(web)).hasSize(3);
+        expectReason(other, "no suitable node (host-mode port already in use on 1 node)");
     }
 }

@@ -1,5 +1,7 @@
 package belt.daemon.api;
 
+import belt.agent.ingress.TaskSockets;
+import belt.agent.task.RunningTask;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -14,12 +16,15 @@ import belt.http.json.Json;
 import belt.http.swarm.node.ClusterImages;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.LocalTask;
 import belt.model.EngineDescription;
 import belt.model.NodeId;
+import belt.model.TaskId;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
 import belt.raft.RaftStatus;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -256,5 +261,25 @@ public final class DaemonNode implements LocalNode {
 
     private static Json number(long value) {
         return new Json.Num(Long.toString(value));
+    }
+
+    @Override
+    public Optional<LocalTask> findTask(TaskId id) {
+        return node.worker().stream()
+                .flatMap(role -> role.agent().running().stream())
+                .filter(task -> task.id().equals(id))
+                .findFirst()
+                .flatMap(DaemonNode::reach);
+    }
+
+    private static Optional<LocalTask> reach(RunningTask task) {
+        try {
+            TaskSockets sockets = TaskSockets.of(task.container());
+            return Optional.of(
+                    new LocalTask(
+                            task.spec(), sockets.sharesNodeNetwork(), sockets::connectAnywhere));
+        } catch (IOException _) {
+            return Optional.empty(); // it has just ended
+        }
     }
 }

@@ -22,6 +22,9 @@ import java.util.function.Predicate;
 /// A task on a fake machine. Unless a rule of {@link FakeTasks} says otherwise, it starts at once, prints `hello` and
 /// `world`, and runs until it is stopped. Its own monitor guards its state.
 public final class FakeTask {
+    /// A service label with the pid of a real process, which the tasks report as their own.
+    public static final String PROCESS = "test.pid";
+
     private static final int STDOUT = 1;
     private static final int PID = 4711;
 
@@ -115,6 +118,12 @@ public final class FakeTask {
     }
 
     private synchronized Observation observe() {
+        String real = work.spec().labels().get(PROCESS);
+        if (real != null) {
+            return new Observation(
+                    new ContainerStatus("exec-" + work.id(), Long.parseLong(real), exitCode),
+                    List.of());
+        }
         String container = Sha256.ofText(work.id().value());
         return new Observation(
                 new ContainerStatus(container, isRunning() ? PID : 0, exitCode), List.of());

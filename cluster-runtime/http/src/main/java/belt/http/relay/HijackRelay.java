@@ -27,6 +27,7 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
     private final AtomicInteger openDirections = new AtomicInteger(2);
     private final Semaphore readable = new Semaphore(0);
     private volatile @Nullable Throwable readFailure;
+    private volatile boolean outputEnded;
     private @Nullable ByteBuffer behindHead;
 
     /// @param early data that the engine sent after its response head
@@ -64,7 +65,12 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
     @Override
     public void onClose(@Nullable Throwable cause) {
         super.onClose(cause);
-        engine.abandon();
+        if (outputEnded) {
+            // Jetty closes at the client's FIN, before its last TLS records have been passed on.
+            readable.release();
+        } else {
+            engine.abandon();
+        }
     }
 
     private void copyIn() {
@@ -131,6 +137,7 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
                 buffer.flip();
                 write(buffer);
             }
+            outputEnded = true;
             getEndPoint().shutdownOutput();
             end(null);
         } catch (IOException e) {

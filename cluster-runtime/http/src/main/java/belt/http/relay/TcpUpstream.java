@@ -24,7 +24,7 @@ final class TcpUpstream implements Upstream {
     private final byte[] inChunk = new byte[CHUNK_BYTES];
     private final byte[] outChunk = new byte[CHUNK_BYTES];
 
-    private TcpUpstream(Socket plain, Socket socket) throws IOException {
+    TcpUpstream(Socket plain, Socket socket) throws IOException {
         this.plain = plain;
         this.socket = socket;
         this.in = socket.getInputStream();

@@ -39,6 +39,7 @@ import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.ServicesApi;
+import belt.http.swarm.service.TaskForwardApi;
 import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
 import belt.http.swarm.service.VolumeBackupsApi;
@@ -95,6 +96,7 @@ public final class SwarmRoutes {
         new NodesApi(gate, local).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new TasksApi(gate).addTo(router);
+        new TaskForwardApi(local).addTo(router);
         new LogsApi(gate, logs, clock).addTo(router);
         new InfoApi(local, engine, own).addTo(router);
         var finder = new NetworkFinder(gate, local, engine);

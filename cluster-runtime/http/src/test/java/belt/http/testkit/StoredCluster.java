@@ -8,6 +8,7 @@ import belt.http.json.Json;
 import belt.http.json.JsonBodies;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.LocalTask;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterId;
@@ -48,10 +49,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// A store that a test fills, as the leader `node1` shows it. Nothing happens in it by itself and the API can change
 /// nothing: it is for answers that depend on a state alone. Tests of changes need the daemon's `TestCluster`.
 public final class StoredCluster implements LocalNode {
+    /// The tasks that run on this node, by id.
+    public final Map<String, LocalTask> localTasks = new ConcurrentHashMap<>();
+
     private final Store store = new Store();
     private final List<NodeId> nodes = new ArrayList<>();
 
@@ -215,5 +220,10 @@ public final class StoredCluster implements LocalNode {
 
     private static AssertionError noChanges() {
         return new AssertionError("a stored cluster takes no changes");
+    }
+
+    @Override
+    public Optional<LocalTask> findTask(TaskId id) {
+        return Optional.ofNullable(localTasks.get(id.value()));
     }
 }

@@ -47,6 +47,7 @@ public final class ServiceCheck {
         update(spec.update());
         update(spec.rollback());
         endpoint(spec.endpoint());
+        PrivatePortCheck.check(spec);
         networks(spec.task().networks());
     }
 

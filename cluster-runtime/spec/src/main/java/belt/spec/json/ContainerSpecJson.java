@@ -61,7 +61,8 @@ final class ContainerSpecJson {
                 spec.textMap("SelinuxRelabel"),
                 spec.objects("ProjectMounts").stream()
                         .map(ContainerSpecJson::projectMount)
-                        .toList());
+                        .toList(),
+                spec.objects("PrivatePorts").stream().map(PrivatePortJson::read).toList());
     }
 
     private static Mount mount(Fields mount) {
@@ -192,6 +193,7 @@ final class ContainerSpecJson {
         o.durationIfAny("StopGracePeriod", spec.stopGracePeriod());
         health(o, spec.healthcheck());
         o.textsIfAny("Hosts", spec.hosts());
+        o.arrayIfAny("PrivatePorts", spec.privatePorts(), PrivatePortJson::write);
         o.object(
                 "DNSConfig",
                 dns -> {

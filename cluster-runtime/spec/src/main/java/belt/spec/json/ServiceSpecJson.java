@@ -96,7 +96,7 @@ public final class ServiceSpecJson {
                 .toList();
     }
 
-    private static int port(Fields port, String name) {
+    static int port(Fields port, String name) {
         long number = port.number(name);
         if (number < 0 || number > 65_535) {
             throw ApiError.badRequest("invalid " + name + " " + number + ": a port is 1 to 65535");

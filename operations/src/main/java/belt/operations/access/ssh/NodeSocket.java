@@ -138,6 +138,11 @@ final class NodeSocket implements AutoCloseable {
         }
 
         @Override
+        public void shutdownOutput() throws IOException {
+            stream.output().close();
+        }
+
+        @Override
         public void limitReads(Duration timeout) {
             stream.readLimit().accept(timeout);
         }

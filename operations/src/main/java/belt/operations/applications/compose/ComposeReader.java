@@ -160,7 +160,7 @@ public final class ComposeReader {
         say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
         say(notices, "not set, and empty in the file: ", findings.unset());
         notices.addAll(unawaited);
-        open(services, notices);
+
         say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
         return compose.withNotices(notices).withBuilds(builds);
     }
@@ -192,20 +192,5 @@ public final class ComposeReader {
         });
         left.forEach(services::remove);
         return left;
-    }
-
-    /// Warns about ports on one address only: the cluster publishes them on all.
-    private static void open(Map<String, JsonObject> services, List<String> notices) {
-        services.forEach((name, service) ->
-                service.objects("ports").stream()
-                        .filter(port -> port.has(PortShape.ADDRESS))
-                        .filter(port -> !port.text(PortShape.ADDRESS).equals("0.0.0.0"))
-                        .forEach(port ->
-                                notices.add(
-                                        name
-                                                + " answers on every address of every node, not only on "
-                                                + port.text(PortShape.ADDRESS)
-                                                + ", at port "
-                                                + port.number("published"))));
     }
 }

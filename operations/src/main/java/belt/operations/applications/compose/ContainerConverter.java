@@ -46,6 +46,7 @@ record ContainerConverter(Namespace names, String key, JsonObject service) {
                 .stopSignal(service.text("stop_signal"))
                 .stopGracePeriod(Values.findDuration(service, "stop_grace_period"))
                 .init(service.has("init") ? service.flag("init") : null)
+                .privatePorts(new PortConverter(service).privatePorts())
                 .hosts(hosts())
                 .mounts(service.objects("volumes").stream().map(this::mount).toList())
                 .secrets(files("secrets"))

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.PrivatePort;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.Set;
 /// Published ports: `80`, `8080:80`, `8080-8082:80-82/udp`, `127.0.0.1:8080:80`, or keys and values. A range becomes a port
 /// each, in the long form.
 final class PortShape {
-    /// Marks a port that the file wants on one address only. A cluster publishes on all.
+    /// The host address, as written.
     static final String ADDRESS = "host_ip";
 
     private static final int LAST = 65_535;
@@ -26,11 +27,11 @@ final class PortShape {
                             "target",
                             part -> part.read(PortShape::port),
                             "published",
-                            part -> part.read(PortShape::range),
+                            part -> part.read(PortShape::published),
                             "protocol",
                             Shape.oneOf("tcp", "udp", "sctp"),
                             ADDRESS,
-                            Shape.TEXT,
+                            part -> part.read(PortShape::address),
                             "name",
                             Shape.IGNORED,
                             "app_protocol",
@@ -46,7 +47,8 @@ final class PortShape {
             for (Object port :
                     each.isMapping() ? longForm(each) : each.read(PortShape::shortForm)) {
                 String name = name((Map<?, ?>) port);
-                if (!name.isEmpty() && !published.add(name)) {
+                if (!name.isEmpty()
+                        && !published.add(((Map<?, ?>) port).get(ADDRESS) + " " + name)) {
                     throw each.bad(YamlProblem.BAD_VALUE, "port " + name + " is published twice");
                 }
                 ports.add(port);
@@ -71,6 +73,11 @@ final class PortShape {
         if (!(keys.get("published") instanceof List<?> range)) {
             return List.of(keys);
         }
+        if (range.isEmpty()) {
+            var port = new LinkedHashMap<>(keys);
+            port.remove("published");
+            return List.of(port);
+        }
         var ports = new ArrayList<Object>();
         for (Object published : range) {
             var port = new LinkedHashMap<String, Object>();
@@ -93,7 +100,7 @@ final class PortShape {
         String before = colon < 0 ? "" : rest.substring(0, colon);
         int address = before.lastIndexOf(':');
         String outside = before.substring(address + 1);
-        List<Object> published = outside.isEmpty() ? List.of() : range(outside);
+        List<Object> published = published(outside);
         boolean one = targets.size() == 1;
         if (!published.isEmpty() && !one && published.size() != targets.size()) {
             throw new IllegalArgumentException("its two ranges are not equally long");
@@ -108,11 +115,21 @@ final class PortShape {
             }
             port.put("protocol", protocol);
             if (address >= 0) {
-                port.put(ADDRESS, before.substring(0, address));
+                port.put(ADDRESS, address(before.substring(0, address)));
             }
             ports.add(port);
         }
         return ports;
+    }
+
+    private static String address(String text) {
+        PrivatePort.parseAddress(text);
+        return text;
+    }
+
+    /// Empty if the cluster is to choose the port.
+    private static List<Object> published(String text) {
+        return text.isEmpty() || text.equals("0") ? List.of() : range(text);
     }
 
     private static List<Object> range(String text) {

@@ -4,7 +4,6 @@ import belt.client.JsonObject;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
-import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.BuildSource;
@@ -34,7 +33,7 @@ public final class ProjectConverter {
     private final Map<ObjectName, String> places = new HashMap<>();
     private final Map<String, List<Dependency>> dependencies = new HashMap<>();
     private final Map<String, ServiceBuild> builds = new LinkedHashMap<>();
-    private final Map<String, List<PortConfig>> publicPorts = new LinkedHashMap<>();
+
     private final Set<ObjectName> external = new LinkedHashSet<>();
 
     private ProjectConverter(String stack, Compose compose) {
@@ -77,7 +76,6 @@ public final class ProjectConverter {
                         dependencies,
                         builds,
                         binds(),
-                        publicPorts,
                         external,
                         volumes.optedOut(),
                         backups.notices()));
@@ -125,7 +123,7 @@ public final class ProjectConverter {
         services.put(name, converter.convert());
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
         dependencies.put(name, converter.dependencies());
-        publicPorts.put(name, converter.publicPorts());
+
         converter.networkKeys().forEach(this::addNetwork);
     }
 

@@ -9,9 +9,6 @@ import belt.model.GenericResource;
 import belt.model.LogDriver;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.Placement;
-import belt.model.PortConfig;
-import belt.model.Protocol;
-import belt.model.PublishMode;
 import belt.model.Resources;
 import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
@@ -40,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 record ServiceConverter(Namespace names, String key, JsonObject service) {
     /// Networks that every node has. They have no name resolution.
     private static final Set<String> NODE_NETWORKS = Set.of("host", "bridge", "none", "default");
-
-    private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
 
     ServiceSpec convert() {
         JsonObject deploy = service.object("deploy");
@@ -81,14 +76,6 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                                         "condition",
                                         Dependency.Condition.SERVICE_STARTED),
                                 !all.has(other, "required") || all.flag(other, "required")))
-                .toList();
-    }
-
-    /// The ports that the file does not restrict to one address.
-    List<PortConfig> publicPorts() {
-        return service.objects("ports").stream()
-                .filter(port -> EVERY_ADDRESS.contains(port.text(PortShape.ADDRESS)))
-                .map(ServiceConverter::port)
                 .toList();
     }
 
@@ -222,18 +209,6 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
     private EndpointSpec endpoint(JsonObject deploy) {
         return new EndpointSpec(
                 Values.constant(deploy, "endpoint_mode", EndpointMode.VIP),
-                service.objects("ports").stream()
-                        .map(ServiceConverter::port)
-                        .sorted(Comparator.comparingInt(PortConfig::published))
-                        .toList());
-    }
-
-    private static PortConfig port(JsonObject given) {
-        return new PortConfig(
-                "",
-                Values.constant(given, "protocol", Protocol.TCP),
-                (int) given.number("target"),
-                (int) given.number("published"),
-                Values.constant(given, "mode", PublishMode.INGRESS));
+                new PortConverter(service).publicPorts());
     }
 }

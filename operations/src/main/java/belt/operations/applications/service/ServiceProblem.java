@@ -7,6 +7,7 @@ public enum ServiceProblem implements ProblemCode {
     NO_ROOM("upgrade.no-room", "Add a node, or upgrade fewer at once with --batch"),
     VOLUME_MOVING(
             "service.volume-moving", "Wait for the move to finish, then run the command again"),
+    LOCAL_PORT("service.local-port", "Choose another local port, or 0 for any free one"),
     DOES_NOT_RUN(
             "service.does-not-run",
             "Read the tasks' errors with belt service ps NAME, then update the service or the nodes"),

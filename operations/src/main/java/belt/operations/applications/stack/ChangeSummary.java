@@ -66,6 +66,8 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
         Optional<String> value =
                 switch (field) {
                     case IMAGE -> Optional.of(spec.image());
+                    case PRIVATE_PORTS ->
+                            Optional.of(String.join(", ", PortExposure.describe(spec)));
                     case ARGUMENTS -> Optional.of(command(spec.container().args()));
                     case ENTRYPOINT ->
                             spec.exec() ? Optional.of(command(spec.command())) : Optional.empty();

@@ -40,7 +40,7 @@ public final class StackPlanner {
             throws InterruptedException {
         StackBinds binds =
                 StackBinds.of(
-                        stack,
+                        PortExposure.resolve(stack, all, out),
                         BindState.read(manager, all.services(), stack.source().binds()),
                         out);
         binds.checkNodes(manager, out);
@@ -71,7 +71,9 @@ public final class StackPlanner {
 
     /// The plan of `belt up` for a cluster that does not exist yet.
     public StackPlan planNew(StackSpec stack, List<PlannedNode> nodes) {
-        StackBinds binds = StackBinds.of(stack, BindState.EMPTY, out);
+        StackBinds binds =
+                StackBinds.of(
+                        PortExposure.resolve(stack, LiveStack.NOTHING, out), BindState.EMPTY, out);
         return binds.addTo(planNewObjects(binds.stack(), nodes), Set.of());
     }
 

@@ -1,6 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.model.PortConfig;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
@@ -15,7 +14,6 @@ import java.util.stream.Collectors;
 /// @param dependencies by service name
 /// @param builds by service name
 /// @param binds the bind mounts that the planner has to resolve
-/// @param publicPorts by service name: the ports that are not restricted to one address
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
 /// @param notices warnings for the operator
@@ -24,14 +22,11 @@ public record StackSource(
         Map<String, List<Dependency>> dependencies,
         Map<String, ServiceBuild> builds,
         List<Bind> binds,
-        Map<String, List<PortConfig>> publicPorts,
         Set<ObjectName> external,
         Set<String> unclaimed,
         List<String> notices) {
     static final StackSource NONE =
-            new StackSource(
-                    Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Set.of(), Set.of(),
-                    List.of());
+            new StackSource(Map.of(), Map.of(), Map.of(), List.of(), Set.of(), Set.of(), List.of());
 
     String place(ObjectName object) {
         return places.getOrDefault(object, object.toString());

@@ -128,9 +128,7 @@ public record StackSpec(
     /// The ports that are open to everybody, by service, including those of the proxy.
     public Map<String, List<PublishedPort>> publicPorts() {
         var ports = new LinkedHashMap<String, List<PublishedPort>>();
-        source.publicPorts()
-                .forEach((service, own) ->
-                        ports.put(service, own.stream().map(PublishedPort::of).toList()));
+        services.forEach((service, spec) -> ports.put(service, PublishedPort.in(spec)));
         services.values().stream()
                 .map(StackRoutes::ports)
                 .filter(each -> !each.isEmpty())

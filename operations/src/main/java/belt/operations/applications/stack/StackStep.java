@@ -177,6 +177,7 @@ public sealed interface StackStep extends Step<StackRun> {
                                             .getOrDefault(StackSpec.IMAGE_LABEL, spec.program())));
             words.add(ServiceSummary.describeMode(spec));
             PublishedPort.in(spec).forEach(port -> words.add(port.toString()));
+            PortExposure.describe(spec).forEach(words::add);
             return HostAccessPlan.highlight(
                     PlannedChange.create("service", spec.name(), words.toString()), spec);
         }

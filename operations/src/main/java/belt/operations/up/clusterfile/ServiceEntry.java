@@ -70,11 +70,13 @@ final class ServiceEntry {
     }
 
     private boolean isShort(String key) {
-        // ranges and the long syntax are compose's
+        // ranges, host addresses, port 0 and the long syntax are compose's
         return SHORT.contains(key)
                 && !(key.equals("ports")
                         && part.require(keys, key).elements().stream()
-                                .anyMatch(each -> each.isMapping() || each.text().contains("-")));
+                                .anyMatch(each ->
+                                        each.isMapping()
+                                                || each.text().matches(".*-.*|.*:.*:.*|0:.*")));
     }
 
     private void shortKeys() {

@@ -128,9 +128,9 @@ class ComposeReaderTest {
         refuses(
                 "services: {a: {ports: ['1-3:1-2']}}",
                 "a.yaml:1:24: ports is '1-3:1-2', its two ranges are not equally long");
-        assertThat(read("services: {a: {image: x, ports: ['127.0.0.1:80:80']}}").notices())
-                .containsExactly(
-                        "a answers on every address of every node, not only on 127.0.0.1, at port 80");
+        refuses(
+                "services: {a: {ports: ['db:80:80']}}",
+                "a.yaml:1:24: ports is 'db:80:80', 'db' is not an IP address");
     }
 
     @Test

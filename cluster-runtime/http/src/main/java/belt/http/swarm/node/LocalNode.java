@@ -7,6 +7,7 @@ import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.NodeId;
+import belt.model.TaskId;
 import belt.store.Store;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -183,4 +184,9 @@ public interface LocalNode {
 
     /// The state of the replicated log on this node, for `GET /belt/v1/raft`; `{}` on workers.
     Json raft();
+
+    /// Empty unless the task is running on this node.
+    default Optional<LocalTask> findTask(TaskId id) {
+        return Optional.empty();
+    }
 }

@@ -38,6 +38,11 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                                                         task.object("ContainerSpec"),
                                                         stored.container(),
                                                         sent.container())));
+        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT) {
+            // It sends a private port of a compose file as a public one, which then fails
+            // validation.
+            completed = completed.withPrivatePorts(stored.privatePorts());
+        }
         return labelsAndMode(exchange, task, stored, completed);
     }
 

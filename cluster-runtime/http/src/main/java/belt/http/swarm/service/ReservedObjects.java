@@ -20,8 +20,12 @@ final class ReservedObjects {
 
     private ReservedObjects() {}
 
+    static boolean isReserved(ServiceSpec spec) {
+        return ResourceTypes.isSystemService(spec.name()) || ProxyLabels.isProxy(spec.labels());
+    }
+
     static void checkService(Exchange exchange, Store store, ServiceSpec spec) {
-        if (ResourceTypes.isSystemService(spec.name()) || ProxyLabels.isProxy(spec.labels())) {
+        if (isReserved(spec)) {
             requireAdmin(exchange, store, "service " + spec.name());
         }
     }

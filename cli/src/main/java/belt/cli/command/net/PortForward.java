@@ -1,0 +1,101 @@
+package belt.cli.command.net;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Spec;
+import belt.cli.command.service.ServiceNames;
+import belt.cli.output.View;
+import belt.core.BeltException;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.service.PortForwarder;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.service.TaskDialer;
+import belt.operations.applications.service.TaskName;
+import belt.operations.workspace.invocation.RequestProblem;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// `belt port-forward`: local ports that lead to a service.
+final class PortForward implements Command {
+    private static final Pattern MAPPING =
+            Pattern.compile("(?:(\\d{0,5}):)?([1-9]\\d{0,4})(?:/tcp)?");
+
+    /// @param local 0 for any free port
+    private record Mapping(int local, int remote) {}
+
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.SERVICES, "port-forward", "Forward local ports to a service")
+                .arguments("SERVICE [LOCAL:]PORT…")
+                .unplannable("it only carries the connections of other programs")
+                .example("belt port-forward db 5432", "localhost:5432 leads to port 5432 of db")
+                .example(
+                        "belt port-forward web.2 8080:80 0:9090",
+                        "two ports of the second task; 0 picks a free local port")
+                .note(
+                        "Listens on the loopback address until Ctrl-C. The TCP ports need not be published. New connections follow a task's replacement.")
+                .note(
+                        "Needs the role deploy; admin for belt's own services and for tasks on their node's network.")
+                .unrecorded();
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        List<Mapping> mappings = call.arguments().stream().skip(1).map(PortForward::parse).toList();
+        Apis apis = call.apis();
+        Optional<TaskName> slot = TaskName.find(call.argument(0));
+        String service =
+                ServiceNames.require(
+                                apis.manager().client(),
+                                slot.map(TaskName::service).orElse(call.argument(0)))
+                        .name();
+        var dialer = new TaskDialer(apis, service, slot);
+        dialer.check(mappings.getFirst().remote());
+        try (var forwarder = new PortForwarder(dialer, call.out())) {
+            List<Mapping> bound =
+                    mappings.stream().map(mapping -> listen(forwarder, mapping, service)).toList();
+            call.out()
+                    .list(
+                            View.<Mapping>of("port", mapping -> Integer.toString(mapping.local()))
+                                    .unsorted()
+                                    .column("LOCAL", mapping -> "127.0.0.1:" + mapping.local())
+                                    .column("SERVICE", _ -> service)
+                                    .column("PORT", mapping -> Integer.toString(mapping.remote())),
+                            bound);
+            call.io().out().flush();
+            call.out().say("forwarding; press Ctrl-C to stop");
+            throw forwarder.awaitFailure();
+        }
+    }
+
+    private static Mapping listen(PortForwarder forwarder, Mapping mapping, String service) {
+        try {
+            return new Mapping(
+                    forwarder.listen(mapping.local(), mapping.remote()), mapping.remote());
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(
+                            ServiceProblem.LOCAL_PORT,
+                            "cannot listen on 127.0.0.1:" + mapping.local() + ": " + e.getMessage(),
+                            e)
+                    .withRemedy("belt port-forward " + service + " 0:" + mapping.remote());
+        }
+    }
+
+    private static Mapping parse(String word) {
+        Matcher parts = MAPPING.matcher(word);
+        if (parts.matches()) {
+            int remote = Integer.parseInt(parts.group(2));
+            int local = parts.group(1) == null ? remote : Integer.parseInt("0" + parts.group(1));
+            if (Math.max(local, remote) <= 65_535) {
+                return new Mapping(local, remote);
+            }
+        }
+        throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        "'" + word + "' is not a TCP port: write PORT or LOCAL:PORT, as in 8080:80")
+                .withRemedy("belt port-forward --help");
+    }
+}

@@ -1,0 +1,72 @@
+package belt.http.swarm.service;
+
+import belt.http.relay.SocketRelay;
+import belt.http.server.ClientRights;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.ClientRole;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.LocalTask;
+import belt.model.ResourceAccess.Level;
+import belt.model.TaskId;
+import belt.spec.ApiError;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+
+/// `POST /belt/v1/tasks/ID/ports/PORT`: a TCP connection to a task on this node. Without the header `Upgrade: tcp` the request only
+/// checks that the client may connect.
+public final class TaskForwardApi {
+    private final LocalNode local;
+
+    public TaskForwardApi(LocalNode local) {
+        this.local = local;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.DEPLOY, "POST", "/belt/v1/tasks/{id}/ports/{port}", this::forward);
+    }
+
+    private void forward(Exchange exchange, List<String> parts)
+            throws IOException, InterruptedException {
+        int port = port(parts.getLast());
+        // Not 404, by which clients recognize a node that lacks this route.
+        LocalTask task =
+                local.findTask(new TaskId(parts.getFirst()))
+                        .orElseThrow(() ->
+                                new ApiError(
+                                        409,
+                                        "task "
+                                                + parts.getFirst()
+                                                + " is not running on this node"));
+        String service = task.spec().name();
+        var role = new ClientRole(ClientRights.role(exchange));
+        if (ReservedObjects.isReserved(task.spec())) {
+            role.require(Level.ADMIN, "connecting to belt's own service " + service);
+        }
+        if (task.sharesNodeNetwork()) {
+            role.require(Level.ADMIN, service + " uses the network of its node: connecting to it");
+        }
+        if (!"tcp".equalsIgnoreCase(exchange.header("Upgrade"))) {
+            exchange.empty(204);
+            return;
+        }
+        Socket socket;
+        try {
+            socket = task.dialer().connect(port);
+        } catch (IOException e) {
+            throw new ApiError(
+                    502,
+                    "cannot connect to port " + port + " of " + service + ": " + e.getMessage());
+        }
+        SocketRelay.upgrade(exchange, socket);
+    }
+
+    private static int port(String text) {
+        if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > 65_535) {
+            throw ApiError.badRequest("'" + text + "' is not a port from 1 to 65535");
+        }
+        return Integer.parseInt(text);
+    }
+}

@@ -1,0 +1,97 @@
+package belt.operations.applications.stack;
+
+import belt.core.ShellWords;
+import belt.model.PortConfig;
+import belt.model.PrivatePort;
+import belt.model.ServiceSpec;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what becomes of the private ports of a file. A service that already publishes such a port on all addresses keeps it, because
+/// clients may depend on it.
+///
+/// @param spec the service to deploy
+/// @param stillPublic the ports that the file restricts and that stay public
+public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
+    /// @param live the public ports of the existing service; empty for a new one
+    public static PortExposure of(ServiceSpec wanted, List<PortConfig> live) {
+        List<PortConfig> kept =
+                live.stream()
+                        .filter(port -> !wanted.ports().contains(port))
+                        .filter(port ->
+                                wanted.privatePorts().stream()
+                                        .anyMatch(each -> each.isWidenedBy(port)))
+                        .toList();
+        if (kept.isEmpty()) {
+            return new PortExposure(wanted, List.of());
+        }
+        List<PrivatePort> stillPublic =
+                wanted.privatePorts().stream()
+                        .filter(port -> kept.stream().anyMatch(port::isWidenedBy))
+                        .toList();
+        return new PortExposure(
+                wanted.withPorts(
+                                Stream.concat(wanted.ports().stream(), kept.stream())
+                                        .sorted(Comparator.comparingInt(PortConfig::published))
+                                        .toList())
+                        .withPrivatePorts(
+                                wanted.privatePorts().stream()
+                                        .filter(port -> !stillPublic.contains(port))
+                                        .toList()),
+                stillPublic);
+    }
+
+    /// Applies {@link #of} to each service, and reports the result.
+    static StackSpec resolve(StackSpec stack, LiveStack live, Reporter out) {
+        return stack.mapServices(wanted -> {
+            PortExposure exposure =
+                    of(
+                            wanted,
+                            live.service(wanted.name())
+                                    .map(each -> each.spec().ports())
+                                    .orElse(List.of()));
+            exposure.warnings().forEach(out::warnOnce);
+            return exposure.spec();
+        });
+    }
+
+    /// Where the result differs from what the file means on a single machine.
+    public List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        if (!stillPublic.isEmpty()) {
+            var command = new ArrayList<>(List.of("belt", "service", "update"));
+            stillPublic.forEach(port -> command.addAll(List.of("--publish-add", port.toString())));
+            command.add(spec.name());
+            warnings.add(
+                    "%s already publishes %s on all addresses, and it stays public; to close it, run: %s"
+                            .formatted(
+                                    spec.name(),
+                                    stillPublic.stream()
+                                            .map(PrivatePort::toString)
+                                            .collect(Collectors.joining(", ")),
+                                    ShellWords.join(command)));
+        }
+        for (PrivatePort port : spec.privatePorts()) {
+            if (port.published() == 0) {
+                warnings.add(
+                        "%s: %s has no port number, so nothing listens on the node; use belt port-forward %s %s"
+                                .formatted(spec.name(), port, spec.name(), port.target()));
+            } else if (!port.socketAddress().getAddress().isLoopbackAddress()
+                    && spec.constraints().isEmpty()) {
+                warnings.add(
+                        "%s can run only on the node with the address %s; add a placement constraint for that node"
+                                .formatted(spec.name(), port.address()));
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    /// The private ports of a service, for its line in a plan.
+    public static List<String> describe(ServiceSpec spec) {
+        return spec.privatePorts().stream().map(port -> port + " on its node only").toList();
+    }
+}
