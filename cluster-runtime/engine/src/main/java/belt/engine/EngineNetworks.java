@@ -87,6 +87,16 @@ public final class EngineNetworks {
         }
     }
 
+    /// The address that `host-gateway` stands for by default: the gateway of the network `bridge`.
+    public String hostGateway() throws InterruptedException {
+        JsonNode range = api.get("/networks/bridge").path("IPAM").path("Config").path(0);
+        // Older engines omit the gateway until their first restart. It is the subnet's first host.
+        String subnet = range.path("Subnet").asText();
+        return range.has("Gateway")
+                ? range.path("Gateway").asText()
+                : subnet.replaceFirst("\\.0/\\d+$", ".1");
+    }
+
     /// Removes a network; has no effect if it is gone.
     ///
     /// @throws BeltException.InvalidInput if containers are on it

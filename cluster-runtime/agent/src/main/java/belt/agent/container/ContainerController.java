@@ -93,11 +93,10 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private NewContainer wanted() throws InterruptedException {
-        List<Mount> files = files();
-        var places = new ArrayList<ContainerPlan.Place>();
-        for (NetworkAttachment each : plan.attachments()) {
-            places.add(new ContainerPlan.Place(each, networks.prepare(each.network())));
-        }
+        List<Mount> files = new ArrayList<>(files());
+        List<ContainerPlan.Place> places = places();
+        writeNameFiles("")
+                .ifPresent(names -> files.addAll(names.mounts(work.spec().container(), files)));
         ContainerSpec filled = new TaskTemplate(work).filledSpec();
         if (projectFiles != null) {
             filled =
@@ -106,6 +105,33 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
                             .build();
         }
         return plan.container(filled, files, places);
+    }
+
+    private List<ContainerPlan.Place> places() throws InterruptedException {
+        var places = new ArrayList<ContainerPlan.Place>();
+        for (NetworkAttachment each : plan.attachments()) {
+            places.add(new ContainerPlan.Place(each, networks.prepare(each.network())));
+        }
+        return places;
+    }
+
+    private Optional<IngressBypass> findBypass() throws InterruptedException {
+        return plan.attachments().size() < 2 ? Optional.empty() : IngressBypass.find(places());
+    }
+
+    private Optional<NameFiles> nameFiles() {
+        return networks.nameDirectory().map(directory -> new NameFiles(directory, work.id()));
+    }
+
+    /// @return empty if the container keeps the engine's files
+    private Optional<NameFiles> writeNameFiles(String container) throws InterruptedException {
+        Optional<IngressBypass> bypass = findBypass();
+        Optional<NameFiles> names = nameFiles();
+        if (bypass.isEmpty() || names.isEmpty()) {
+            return Optional.empty();
+        }
+        names.get().write(work, container, bypass.get(), engine.networks());
+        return names;
     }
 
     private List<Mount> files() throws InterruptedException {
@@ -129,7 +155,12 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             listen(id);
             startWithin(id);
         }
-        ContainerState running = awaitHealth(require());
+        ContainerState started = require();
+        Optional<IngressBypass> bypass = started.ended() ? Optional.empty() : findBypass();
+        if (bypass.isPresent()) {
+            bypass.get().install(started);
+        }
+        ContainerState running = awaitHealth(started);
         if (running.ended()) {
             seen(Optional.of(running)); // it may have ended before the watch was registered
         }
@@ -146,6 +177,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         if (projectFiles != null) {
             projectFiles.update(work.spec().container(), work.task().serviceId().value());
         }
+        writeNameFiles(id);
         hostPorts(); // a port in use fails the task before it runs
         made = null; // if this attempt is repeated, only the engine knows its progress
         startLimiter.within(() -> startOnce(id));
@@ -306,6 +338,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             watch.unwatch(state.get().id());
             engine.remove(state.get().id());
         }
+        nameFiles().ifPresent(NameFiles::delete);
     }
 
     @Override

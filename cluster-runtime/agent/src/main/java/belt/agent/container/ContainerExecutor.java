@@ -80,6 +80,10 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
                         task);
                 engine.stop(found.getKey());
                 engine.remove(found.getKey());
+                networks.nameDirectory()
+                        .filter(_ -> task.matches("\\w+"))
+                        .ifPresent(
+                                directory -> new NameFiles(directory, new TaskId(task)).delete());
             }
         }
     }

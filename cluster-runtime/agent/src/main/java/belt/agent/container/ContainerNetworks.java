@@ -5,7 +5,9 @@ import belt.core.BeltException;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
 import belt.model.TaskId;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// The cluster's networks for containers of this node.
 public interface ContainerNetworks {
@@ -30,6 +32,11 @@ public interface ContainerNetworks {
                 @Override
                 public void nameServers(TaskId task, List<String> addresses) {}
             };
+
+    /// Where the `hosts` and `resolv.conf` files of tasks are kept; empty on a node without cluster networks.
+    default Optional<Path> nameDirectory() {
+        return Optional.empty();
+    }
 
     /// Ensures that the engine has the network.
     ///

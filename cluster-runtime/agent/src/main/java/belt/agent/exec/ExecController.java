@@ -4,6 +4,7 @@ import belt.agent.problem.AgentProblem;
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
+import belt.agent.task.ResolvConf;
 import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
@@ -93,7 +94,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
         List<Path> groups = makeGroup(plan.limits());
         Joined joined = network.join(work, folder.ports()).orElse(null);
         if (joined != null) {
-            folder.write(ExecFolder.RESOLVER, ExecNetwork.resolverFile(work, joined.nameServer()));
+            folder.write(ExecFolder.RESOLVER, ResolvConf.of(work, joined.nameServer()));
         }
         folder.write(
                 ExecFolder.RUN,

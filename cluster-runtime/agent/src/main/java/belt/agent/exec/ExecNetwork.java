@@ -6,14 +6,9 @@ import belt.overlay.kernel.TaskNetworks;
 import belt.overlay.kernel.TaskNetworks.HostPort;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import belt.overlay.kernel.TaskNetworks.Place;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The network of a process: a namespace of its own if its task has addresses on the cluster's networks, else the
 /// node's.
@@ -21,8 +16,6 @@ import org.slf4j.LoggerFactory;
 /// @param networks null if processes always use the node's network
 /// @param ports for those that do
 record ExecNetwork(@Nullable TaskNetworks networks, ProcessPorts ports) {
-    private static final Logger LOG = LoggerFactory.getLogger(ExecNetwork.class);
-    private static final Path HOST_RESOLVER = Path.of("/etc/resolv.conf");
 
     boolean isOwn(TaskWork work) {
         return networks != null && !work.task().attachments().isEmpty();
@@ -57,31 +50,6 @@ record ExecNetwork(@Nullable TaskNetworks networks, ProcessPorts ports) {
                         .toList();
         return Optional.of(
                 networks.join(new Place(work.id().value(), work.task().attachments(), forwarded)));
-    }
-
-    /// The process's `/etc/resolv.conf`.
-    static String resolverFile(TaskWork work, String nameServer) {
-        var dns = work.spec().task().container().dns();
-        var text = new StringBuilder("nameserver ").append(nameServer).append('\n');
-        List<String> search = dns.search().isEmpty() ? searchOfHost() : dns.search();
-        if (!search.isEmpty()) {
-            text.append("search ").append(String.join(" ", search)).append('\n');
-        }
-        // as in containers: short names are resolved in the cluster
-        List<String> options = dns.options().isEmpty() ? List.of("ndots:0") : dns.options();
-        return text.append("options ").append(String.join(" ", options)).append('\n').toString();
-    }
-
-    private static List<String> searchOfHost() {
-        try {
-            return Files.readAllLines(HOST_RESOLVER).stream()
-                    .filter(line -> line.startsWith("search "))
-                    .map(line -> line.substring("search ".length()).strip())
-                    .toList();
-        } catch (IOException e) {
-            LOG.debug("cannot read {}", HOST_RESOLVER, e);
-            return List.of();
-        }
     }
 
     /// Removes a task's namespace, if it has one.

@@ -65,6 +65,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final Host host;
     private final Timer timer;
     private final TableFile file;
+    private final Path nameDirectory;
     private final TunnelKeys tunnelKeys;
     private final @Nullable EngineMirror engine;
     private final PublishedPorts ports;
@@ -98,6 +99,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.host = host;
         this.timer = timer;
         this.file = new TableFile(file);
+        this.nameDirectory = file.toAbsolutePath().resolveSibling("names");
         this.tunnelKeys = tunnelKeys;
         this.engine = engine == null ? null : new EngineMirror(engine.networks());
         this.ports = new PublishedPorts(forwarder);
@@ -475,6 +477,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     }
 
     // ---- tasks ----
+
+    @Override
+    public Optional<Path> nameDirectory() {
+        return Optional.of(nameDirectory);
+    }
 
     @Override
     public List<PortConfig> publish(

@@ -60,11 +60,11 @@ final class Answers {
         if (!found.known()) {
             return Optional.empty();
         }
-        if (found.addresses().isEmpty()) {
+        if (found.best().isEmpty()) {
             return Optional.of(reply(query, Rcode.NXDOMAIN, List.of()));
         }
         var records = new ArrayList<Record>();
-        for (String address : found.addresses()) {
+        for (String address : found.best()) {
             record(question, address).ifPresent(records::add);
         }
         Collections.shuffle(records, java.util.Random.from(random));
@@ -73,37 +73,35 @@ final class Answers {
 
     /// A name is looked up on each network, or on one network if that is the suffix after the last dot.
     private Found find(String name, Asker asker) {
-        boolean known = false;
+        Found found = Found.NOTHING;
         for (Scope network : asker.networks()) {
-            Found found = find(network, name);
+            found = found.or(find(network, name, asker));
             if (!found.addresses().isEmpty()) {
                 return found;
             }
-            known |= found.known();
         }
         for (Scope network : asker.networks()) {
             String suffix = "." + network.name();
             int end = name.length() - suffix.length();
             if (end > 0 && name.regionMatches(true, end, suffix, 0, suffix.length())) {
-                Found found = find(network, name.substring(0, end));
+                found = found.or(find(network, name.substring(0, end), asker));
                 if (!found.addresses().isEmpty()) {
                     return found;
                 }
-                known |= found.known();
             }
         }
-        return known ? new Found(true, List.of()) : Found.NOTHING;
+        return found;
     }
 
-    private Found find(Scope network, String name) {
-        Found found = index.find(network.id(), name);
+    private Found find(Scope network, String name, Asker asker) {
+        Found found = index.find(network.id(), name, asker.id());
         if (!found.addresses().isEmpty()
                 || !network.partial()
                 || !OF_A_TASK.matcher(name).matches()) {
             return found;
         }
         List<String> elsewhere = directory.resolve(network.id(), name);
-        return elsewhere.isEmpty() ? found : new Found(true, elsewhere);
+        return elsewhere.isEmpty() ? found : new Found(true, elsewhere, List.of());
     }
 
     private static Optional<Record> record(Record question, String text) {

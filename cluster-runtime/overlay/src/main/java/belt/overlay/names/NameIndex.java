@@ -191,19 +191,33 @@ public final class NameIndex {
     /// The result of a look-up on one network.
     ///
     /// @param known whether the name exists, even if it has no address at the moment
-    /// @param addresses its addresses
-    public record Found(boolean known, List<String> addresses) {
-        static final Found NOTHING = new Found(false, List.of());
+    /// @param addresses those that serve
+    /// @param standby to use if no network has a serving address for the name
+    public record Found(boolean known, List<String> addresses, List<String> standby) {
+        static final Found NOTHING = new Found(false, List.of(), List.of());
+
+        Found or(Found other) {
+            return new Found(
+                    known || other.known,
+                    addresses.isEmpty() ? other.addresses : addresses,
+                    standby.isEmpty() ? other.standby : standby);
+        }
+
+        List<String> best() {
+            return addresses.isEmpty() ? standby : addresses;
+        }
     }
 
     /// A service's name resolves to its virtual addresses, or to its endpoints if it has none; with the prefix `tasks.`
-    /// always to its endpoints. A name without a serving endpoint has no addresses.
-    public Found find(String network, String name) {
+    /// always to its serving endpoints.
+    ///
+    /// @param asker the id of the task that asks
+    public Found find(String network, String name, String asker) {
         lock.readLock().lock();
         try {
             var found = new ArrayList<String>();
             Set<ServiceKey> named = services.getOrDefault(Key.name(network, name), Set.of());
-            named.forEach(key -> found.addAll(behind(key)));
+            named.forEach(key -> found.addAll(behind(key, asker)));
             Set<EndpointKey> single = endpoints.getOrDefault(Key.name(network, name), Set.of());
             for (EndpointKey key : single) {
                 table.endpoint(key)
@@ -217,7 +231,10 @@ public final class NameIndex {
                             : services.getOrDefault(Key.name(network, service), Set.of());
             listed.forEach(key -> found.addAll(serving(key)));
             boolean known = !named.isEmpty() || !single.isEmpty() || !listed.isEmpty();
-            return new Found(known, found.stream().distinct().toList());
+            return new Found(
+                    known,
+                    found.stream().distinct().toList(),
+                    found.isEmpty() ? standby(named, single) : List.of());
         } finally {
             lock.readLock().unlock();
         }
@@ -227,11 +244,39 @@ public final class NameIndex {
         return name.regionMatches(true, 0, "tasks.", 0, 6) ? name.substring(6) : "";
     }
 
-    private List<String> behind(ServiceKey key) {
+    /// A virtual address does not lead to a task that is not healthy yet, so such a task gets its own address for its service.
+    private List<String> behind(ServiceKey key, String asker) {
+        List<String> own =
+                table.endpoint(new EndpointKey(key.network(), asker))
+                        .filter(each -> !each.serving() && key.service().equals(each.service()))
+                        .map(Endpoint::addresses)
+                        .orElse(List.of());
         List<String> serving = serving(key);
-        List<String> virtual =
-                table.service(key).map(NetworkService::virtualAddresses).orElse(List.of());
-        return serving.isEmpty() || virtual.isEmpty() ? serving : virtual;
+        List<String> virtual = virtualAddresses(key);
+        if (virtual.isEmpty()) {
+            return Stream.concat(own.stream(), serving.stream()).toList();
+        }
+        return own.isEmpty() && !serving.isEmpty() ? virtual : own;
+    }
+
+    /// Programs such as nginx exit if a name does not resolve when they start.
+    private List<String> standby(Set<ServiceKey> named, Set<EndpointKey> single) {
+        var found = new LinkedHashSet<String>();
+        for (ServiceKey key : named) {
+            found.addAll(virtualAddresses(key));
+            if (virtualAddresses(key).isEmpty()) {
+                table.endpointsOf(key).forEach(each -> found.addAll(each.addresses()));
+            }
+        }
+        if (found.isEmpty()) {
+            single.forEach(
+                    key -> table.endpoint(key).ifPresent(each -> found.addAll(each.addresses())));
+        }
+        return List.copyOf(found);
+    }
+
+    private List<String> virtualAddresses(ServiceKey key) {
+        return table.service(key).map(NetworkService::virtualAddresses).orElse(List.of());
     }
 
     private List<String> serving(ServiceKey key) {

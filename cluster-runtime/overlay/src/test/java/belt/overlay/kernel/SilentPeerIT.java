@@ -160,7 +160,7 @@ class SilentPeerIT {
         index.apply(table.all());
         index.avoid(ALL_WAYS);
 
-        assertThat(index.find(Tables.SHOP, "tasks.web").addresses())
+        assertThat(index.find(Tables.SHOP, "tasks.web", "").addresses())
                 .containsExactlyInAnyOrder("10.50.0.11", "10.50.0.12", "fd50::11", "fd50::12");
     }
 }

@@ -192,7 +192,37 @@ class NameServerTest {
     @Test
     void aServiceThatServesNobodyIsNotAskedForOutside() throws IOException {
         upstreams = List.of(loopback);
-        assertThat(ask("dead", Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(ask("tasks.dead", Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+    }
+
+    @Test
+    void namesResolveBeforeTheirTasksAreHealthyUnlessAnotherServiceAnswersToThem()
+            throws IOException {
+        index.apply(
+                update(
+                        false,
+                        List.of(),
+                        List.of(task(FRONT, "t-rr", "rr", false, "10.0.1.9", "rr.1.t")),
+                        List.of(
+                                service(FRONT, "rr", List.of("rr")),
+                                service(FRONT, "idle", List.of("idle", "www", "db"), "10.0.1.4"))));
+        assertThat(addresses("dead")).containsExactly("10.0.1.3");
+        assertThat(addresses("dead.1.t")).containsExactly("10.0.1.8");
+        assertThat(addresses("rr")).containsExactly("10.0.1.9");
+        assertThat(addresses("idle.shop_front")).containsExactly("10.0.1.4");
+        assertThat(addresses("www")).containsExactly("10.0.1.2");
+        assertThat(addresses("db")).containsExactly("10.0.2.3");
+    }
+
+    @Test
+    void aTaskGetsItsOwnAddressForItsServiceUntilItIsHealthy() throws IOException {
+        Endpoint starting = task(FRONT, "t-client", "web", false, "127.0.0.1", "web.4.t");
+        index.apply(update(false, List.of(), List.of(starting), List.of()));
+        assertThat(addresses("web")).containsExactly("127.0.0.1");
+        assertThat(addresses("www.shop_front")).containsExactly("127.0.0.1");
+        assertThat(addresses("tasks.web")).containsExactly("10.0.1.5", "10.0.1.6");
+        index.apply(update(false, List.of(), List.of(starting.withServing(true)), List.of()));
+        assertThat(addresses("web")).containsExactly("10.0.1.2");
     }
 
     @Test
