@@ -27,9 +27,13 @@ public final class ServedCluster implements AutoCloseable {
     /// @param folder the cluster's, whose operator CA signs the API's certificate; made if there is none yet
     /// @param nodes how many, with the leader
     public static ServedCluster start(Path folder, int nodes) {
+        return start(folder, nodes, TestCluster.builder());
+    }
+
+    /// As above, with further settings.
+    public static ServedCluster start(Path folder, int nodes, TestCluster.Builder settings) {
         TestCluster cluster =
-                TestCluster.builder()
-                        .managers(1)
+                settings.managers(1)
                         .addresses("127.99.0.")
                         .operatorFolder(folder)
                         .heartbeat(Duration.ofSeconds(5))

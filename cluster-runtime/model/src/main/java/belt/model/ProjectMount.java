@@ -19,4 +19,9 @@ public record ProjectMount(String source, String image, boolean seedOnly) {
     public static boolean isVolume(String name) {
         return name.matches(".*" + VOLUME_INFIX + "(files|data|host)-.+");
     }
+
+    /// Whether a claim stands for a directory of its node rather than for a volume.
+    public static boolean isNodePath(String claim) {
+        return claim.contains(VOLUME_INFIX + "host-");
+    }
 }

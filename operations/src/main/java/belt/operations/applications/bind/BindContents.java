@@ -102,6 +102,15 @@ final class BindContents {
                             binds.stream().filter(each -> each.source().equals(root)).toList();
                     Bind bind = same.isEmpty() ? user : same.getFirst();
                     BindVolume volume = layout.at(root);
+                    if (bind.declared() == null
+                            && volume.kind() == BindKind.FILES
+                            && binds.stream()
+                                    .filter(each -> each.overlaps(root))
+                                    .allMatch(each -> each.mount().readOnly())) {
+                        notices.accept(
+                                "%s is now read-only, but stays in its volume, to which containers may have written. To discard that, remove its services and run: belt volume rm %s"
+                                        .formatted(bind.relative(root), volume.name()));
+                    }
                     return VolumeLayout.findDeclared(same).orElse(volume.kind()) == BindKind.DATA
                             ? data(bind, root, volume.name())
                             : files(bind, root, volume.name());

@@ -1,0 +1,97 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.daemon.testkit.FakeMachine;
+import belt.daemon.testkit.TestCluster;
+import belt.model.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From a compose file through the API and the image store to a worker's disk.
+class BindMountsTest {
+    private static final String[] DEPLOY = {
+        "stack", "deploy", "-d", "--resolve-image", "never", "-c", "compose.yaml", "shop"
+    };
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void writeProject() throws IOException {
+        Files.writeString(folder.resolve("site.conf"), "green");
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                services:
+                  web: {image: hello, volumes: ['./site.conf:/site.conf:ro']}
+                  db: {image: hello, volumes: ['./data:/data']}
+                """);
+    }
+
+    private static Path onWorker(ServedWorld world, ServiceSpec spec) throws InterruptedException {
+        return Path.of(
+                world.served()
+                        .nodes()
+                        .node("node2")
+                        .membership()
+                        .images()
+                        .orElseThrow()
+                        .projectFiles()
+                        .prepare(spec.container(), "web")
+                        .getFirst()
+                        .source());
+    }
+
+    @Test
+    void anEditUpdatesOnlyItsServiceAndThePreviousVersionStaysInUse() throws Exception {
+        try (ServedWorld world =
+                ServedWorld.in(
+                        folder, 2, TestCluster.builder().machines(FakeMachine::keepingImages))) {
+            world.run().belt(0, DEPLOY);
+            world.run().print("1");
+            assertThat(world.run().out + world.run().err)
+                    .contains(
+                            "./site.conf",
+                            "shipped read-only",
+                            "data in volume shop_bind-data-data");
+            world.served().awaitRest();
+            ClusterClient api = world.served().nodes().api();
+            assertThat(api.volumes().claims())
+                    .extracting(ClaimSummary::volume)
+                    .containsExactly("shop_bind-data-data");
+
+            Files.writeString(folder.resolve("site.conf"), "blue");
+            Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("local"), "x");
+            world.run().belt(0, DEPLOY);
+            world.run().print("2");
+            ServiceSummary web = api.services().require("shop_web");
+            assertThat(onWorker(world, web.spec())).hasContent("blue");
+            assertThat(onWorker(world, web.previousSpec().orElseThrow())).hasContent("green");
+            assertThat(api.images().list())
+                    .hasSize(2)
+                    .allSatisfy(image -> assertThat(image.services()).contains("shop_web"));
+            assertThat(api.services().require("shop_db").previousSpec()).isEmpty();
+        }
+    }
+
+    @Test
+    void refusesAnOlderManager() {
+        try (ServedWorld world =
+                ServedWorld.in(
+                        folder,
+                        1,
+                        TestCluster.builder().machines(machine -> machine.features(List.of())))) {
+            world.run().belt(2, DEPLOY);
+            assertThat(world.run().err).contains("node1 is too old", "./site.conf", "belt upgrade");
+            assertThat(world.served().nodes().api().services().list()).isEmpty();
+        }
+    }
+}

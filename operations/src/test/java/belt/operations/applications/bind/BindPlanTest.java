@@ -1,0 +1,222 @@
+package belt.operations.applications.bind;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarInput;
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.compose.SilentEnvironment;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Environment;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BindPlanTest {
+    @TempDir private Path temporary;
+    private Path project;
+    private BindState state = BindState.EMPTY;
+
+    @BeforeEach
+    void createProject() throws IOException {
+        project = Files.createDirectory(temporary.resolve("shop"));
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Path path = project.resolve(file).normalize();
+        Files.createDirectories(Objects.requireNonNull(path.getParent()));
+        return Files.writeString(path, text);
+    }
+
+    /// @param volumes those of the services s0, s1 and so on
+    private StackSpec stack(String... volumes) {
+        String text =
+                IntStream.range(0, volumes.length)
+                        .mapToObj(i ->
+                                "  s%d: {image: hello, volumes: [%s]}\n".formatted(i, volumes[i]))
+                        .collect(Collectors.joining("", "services:\n", ""));
+        Environment io = SilentEnvironment.of(project, Map.of("HOME", "/home/op"), text);
+        return ProjectConverter.convert("shop", ComposeReader.read(List.of("-"), project, io), io);
+    }
+
+    private BindPlan plan(String... volumes) {
+        StackSpec stack = stack(volumes);
+        return BindPlan.of("shop", Map.of(), stack.services(), stack.source().binds(), state);
+    }
+
+    private static List<String> mounts(BindPlan plan) {
+        return plan.services().values().stream()
+                .flatMap(spec -> spec.container().mounts().stream())
+                .map(mount ->
+                        mount.source()
+                                + (mount.volume() == null ? "" : "/" + mount.volume().subpath())
+                                + " "
+                                + mount.target())
+                .toList();
+    }
+
+    private static List<TarEntry> entries(BindPlan plan) throws IOException {
+        var out = new ByteArrayOutputStream();
+        Objects.requireNonNull(plan.sources().getFirst().content()).writeTo(out);
+        var image = new TarInput(new ByteArrayInputStream(out.toByteArray()));
+        image.next();
+        image.next();
+        var layer = new TarInput(image);
+        var entries = new ArrayList<TarEntry>();
+        for (Optional<TarEntry> next = layer.next(); next.isPresent(); next = layer.next()) {
+            entries.add(next.get());
+        }
+        return entries;
+    }
+
+    private void existing(String... volumes) {
+        state = new BindState(Map.of(), Set.of(volumes), Set.of(volumes), Set.of());
+    }
+
+    @Test
+    void classifiesSources() throws IOException {
+        for (String file :
+                List.of(
+                        "site.conf",
+                        "config/a",
+                        "app.db",
+                        "pg/PG_VERSION",
+                        "media/.gitkeep",
+                        "data/a",
+                        "../shared/a")) {
+            write(file, "x");
+        }
+        assertThat(
+                        mounts(
+                                plan(
+                                        "./site.conf:/a:ro, ./config:/b, ./app.db:/c, ./pg:/d, ./media:/e, ./new:/f, /srv:/g, ~/x:/h, ../shared:/i:ro",
+                                        "{type: bind, source: ./data, target: /j, x-belt: {bind: files}}, {type: bind, source: ./nfs, target: /k, x-belt: {bind: host}}")))
+                .containsExactly(
+                        "./site.conf /a",
+                        "shop_bind-files-config/content /b",
+                        "shop_bind-data-app.db/content /c",
+                        "shop_bind-data-pg/content /d",
+                        "shop_bind-data-media/content /e",
+                        "shop_bind-data-new/content /f",
+                        "/srv /g",
+                        "/home/op/x /h",
+                        "../shared /i",
+                        "shop_bind-files-data/content /j",
+                        project + "/nfs /k");
+    }
+
+    @Test
+    void versionsDependOnContentAndModesButNotOnTheCheckout() throws IOException {
+        write("html/a", "1");
+        BindPlan first = plan("./html:/www:ro");
+        project = Files.move(project, temporary.resolve("other"));
+        Path file = Files.setLastModifiedTime(project.resolve("html/a"), FileTime.fromMillis(0));
+        assertThat(plan("./html:/www:ro").services()).isEqualTo(first.services());
+        Files.setAttribute(file, "unix:mode", 0700);
+        BindPlan second = plan("./html:/www:ro");
+        assertThat(second.services()).isNotEqualTo(first.services());
+        write("html/a", "2");
+        assertThatThrownBy(() -> entries(second)).hasMessageContaining("./html has changed");
+    }
+
+    @Test
+    void shipsTheProjectWithoutKeysHiddenDirectoriesAndNestedData() throws IOException {
+        for (String file :
+                List.of("app.js", ".belt/key", ".git/HEAD", "node_modules/a", "pg/PG_VERSION")) {
+            write(file, "x");
+        }
+        Files.createSymbolicLink(project.resolve("link"), Path.of("app.js"));
+        BindPlan plan = plan(".:/app, /app/node_modules", "./pg:/db");
+        assertThat(entries(plan))
+                .extracting(TarEntry::name)
+                .containsExactly(
+                        "content",
+                        "content/app.js",
+                        "content/link",
+                        "content/node_modules",
+                        "content/pg");
+        assertThat(mounts(plan))
+                .contains(
+                        "shop_bind-files-./content /app",
+                        "shop_bind-data-pg/content /app/pg",
+                        "shop_bind-data-pg/content /db");
+    }
+
+    @Test
+    void dataStaysInItsVolumeWhenParentsComeAndGo() {
+        assertThat(mounts(plan("./v:/all", "./v/db:/db:ro")))
+                .containsExactly(
+                        "shop_bind-data-v/content /all", "shop_bind-data-v/content/db /db");
+        existing("shop_bind-data-v");
+        assertThat(mounts(plan("./v/db:/db"))).containsExactly("shop_bind-data-v/content/db /db");
+        existing("shop_bind-data-v__db");
+        assertThat(mounts(plan("./v:/all")))
+                .containsExactly(
+                        "shop_bind-data-v/content /all", "shop_bind-data-v__db/content /all/db");
+    }
+
+    @Test
+    void anotherCheckoutNeitherOverwritesDataNorDeletesFiles() throws IOException {
+        existing("shop_bind-data-state", "shop_bind-files-html");
+        write("state/local", "x");
+        assertThat(plan("./state:/a:ro, ./html:/b").services().values())
+                .flatExtracting(spec -> spec.container().projectMounts())
+                .containsExactly(
+                        new ProjectMount("shop_bind-data-state", "", true),
+                        new ProjectMount("shop_bind-files-html", "", true));
+    }
+
+    @Test
+    void keepsABindThatWorksOnTheNodes() throws IOException {
+        Map<String, ServiceSpec> running = stack("./data:/data").services();
+        state = new BindState(Map.of(), Set.of(), Set.of(), Set.of(project + "/data"));
+        assertThat(plan("./data:/data").services()).isEqualTo(running);
+        state = new BindState(running, Set.of(), Set.of(), Set.of());
+        project = Files.move(project, temporary.resolve("other"));
+        assertThat(plan("./data:/data").services()).isEqualTo(running);
+    }
+
+    @Test
+    void errorsNameTheFile() throws IOException {
+        assertThatThrownBy(() -> plan("./app.conf:/etc/app.conf"))
+                .hasMessageContaining("./app.conf does not exist");
+        try (var file = new RandomAccessFile(write("big/video", "").toFile(), "rw")) {
+            file.setLength(1L << 36);
+        }
+        assertThatThrownBy(() -> plan("./big:/a:ro"))
+                .hasMessageContainingAll("512 MiB", "./big/video");
+        Files.createSymbolicLink(write("html/a", "").resolveSibling("key"), write("../key", "x"));
+        for (String mount : List.of("./html:/a:ro", "./html/key:/a")) {
+            assertThatThrownBy(() -> plan(mount))
+                    .hasMessageContaining("./html/key is a link out of the project");
+        }
+    }
+
+    @Test
+    void volumeNamesEncodeAnyPath() {
+        for (String path : List.of("", "../a", "a_/_b", "a__b", "a b+*%,/2F")) {
+            var volume = new BindVolume("shop", BindKind.DATA, Path.of(path));
+            assertThat(volume.name()).matches("[\\w.-]+");
+            assertThat(BindVolume.find("shop", volume.name())).contains(volume);
+        }
+    }
+}
