@@ -56,7 +56,6 @@ class BindMountsTest {
                 ServedWorld.in(
                         folder, 2, TestCluster.builder().machines(FakeMachine::keepingImages))) {
             world.run().belt(0, DEPLOY);
-            world.run().print("1");
             assertThat(world.run().out + world.run().err)
                     .contains(
                             "./site.conf",
@@ -71,7 +70,6 @@ class BindMountsTest {
             Files.writeString(folder.resolve("site.conf"), "blue");
             Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("local"), "x");
             world.run().belt(0, DEPLOY);
-            world.run().print("2");
             ServiceSummary web = api.services().require("shop_web");
             assertThat(onWorker(world, web.spec())).hasContent("blue");
             assertThat(onWorker(world, web.previousSpec().orElseThrow())).hasContent("green");

@@ -102,7 +102,7 @@ final class NodeDecoder {
     }
 
     private static List<String> features(JsonObject json) {
-        var features = new ArrayList<String>();
+        var features = new ArrayList<>(json.texts("BeltContainerFeatures"));
         if (json.has("BeltMTU")) {
             features.add(NodeDescription.SITES);
         }

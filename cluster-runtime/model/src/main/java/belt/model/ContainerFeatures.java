@@ -59,6 +59,11 @@ public final class ContainerFeatures {
         return builder.build();
     }
 
+    /// Whether a feature of a node is of this kind.
+    public static boolean isFeature(String feature) {
+        return feature.startsWith("container.");
+    }
+
     private static String name(RecordComponent component) {
         return "container." + component.getName();
     }

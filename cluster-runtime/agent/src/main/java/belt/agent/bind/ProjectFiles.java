@@ -56,7 +56,8 @@ public final class ProjectFiles {
         for (Mount mount : spec.mounts()) {
             ProjectMount files = find(spec, mount).orElse(null);
             try {
-                if (files == null) { createSource(mount);
+                if (files == null) {
+                    createSource(mount);
                     mounts.add(mount);
                 } else if (mount.isNamedVolume()) {
                     Path data =
@@ -90,13 +91,15 @@ public final class ProjectFiles {
     }
 
     /// Engines before 23 ignore `createMountpoint`.
-private static void createSource(Mount mount) throws IOException {
-if (mount.createMountpoint() && mount.source().startsWith("/") && Files.notExists(Path.of(mount.source()))) {
-Files.setAttribute(Files.createDirectories(Path.of(mount.source())), "unix:mode", 0755);
-}
-}
+    private static void createSource(Mount mount) throws IOException {
+        if (mount.createMountpoint()
+                && mount.source().startsWith("/")
+                && Files.notExists(Path.of(mount.source()))) {
+            Files.setAttribute(Files.createDirectories(Path.of(mount.source())), "unix:mode", 0755);
+        }
+    }
 
-private static Optional<ProjectMount> find(ContainerSpec spec, Mount mount) {
+    private static Optional<ProjectMount> find(ContainerSpec spec, Mount mount) {
         return spec.projectMounts().stream()
                 .filter(each -> each.source().equals(mount.source()))
                 .findFirst();

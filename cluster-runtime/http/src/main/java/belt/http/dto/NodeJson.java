@@ -1,5 +1,6 @@
 package belt.http.dto;
 
+import belt.model.ContainerFeatures;
 import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
 import belt.model.Membership;
@@ -112,6 +113,9 @@ public final class NodeJson {
         o.textIfAny("BeltPublicAddr", description.publicAddress());
         o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));
         o.flagIfTrue("BeltVolumes", description.knowsVolumes());
+        o.textsIfAny(
+                "BeltContainerFeatures",
+                description.features().stream().filter(ContainerFeatures::isFeature).toList());
         if (description.knowsSites()) {
             o.number("BeltMTU", description.mtu());
         }

@@ -109,7 +109,10 @@ public final class GroupMove {
     private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
         String name = volume.name();
         if (ProjectMount.isNodePath(name)) {
-            throw new BeltException.Refused(VolumeProblem.CANNOT_MOVE, name + " stands for a bind-mounted directory of "
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            name
+                                    + " stands for a bind-mounted directory of "
                                     + source.name()
                                     + ", which belt does not copy")
                     .withDetail(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarInput;
+import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.operations.applications.compose.ComposeReader;
@@ -193,6 +194,28 @@ class BindPlanTest {
         state = new BindState(running, Set.of(), Set.of(), Set.of());
         project = Files.move(project, temporary.resolve("other"));
         assertThat(plan("./data:/data").services()).isEqualTo(running);
+    }
+
+    @Test
+    void servicesThatShareANodeDirectoryStayWithIt() {
+        Map<String, ServiceSpec> services =
+                stack("/srv/media/new:/new", "/srv/media:/media:ro").services();
+        List<Bind> binds =
+                services.values().stream()
+                        .map(spec ->
+                                new Bind(
+                                        spec.name(),
+                                        "",
+                                        spec.container().mounts().getFirst(),
+                                        project,
+                                        false,
+                                        null))
+                        .toList();
+        assertThat(BindPlan.of("shop", Map.of(), services, binds, state).services().values())
+                .allSatisfy(spec -> {
+                    assertThat(spec.claims(1)).containsExactly("shop_bind-host-srv__media__new");
+                    assertThat(spec.container().mounts()).allMatch(Mount::createMountpoint);
+                });
     }
 
     @Test
