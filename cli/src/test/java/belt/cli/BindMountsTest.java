@@ -81,6 +81,19 @@ class BindMountsTest {
     }
 
     @Test
+    void thePlanOfANewClusterExplainsEachBind() throws IOException {
+        Files.writeString(
+                folder.resolve("belt.yaml"),
+                "{cluster: shop, provider: fake, machines: [{name: a, role: manager}], compose: compose.yaml}");
+        var run = new BeltRun(folder);
+        run.belt(0, "up", "--plan");
+        assertThat(run.out).contains("./site.conf", "shipped read-only", "starts empty");
+        Files.delete(folder.resolve("site.conf"));
+        run.belt(2, "up", "--plan");
+        assertThat(run.err).contains("./site.conf does not exist", "bind.missing");
+    }
+
+    @Test
     void refusesAnOlderManager() {
         try (ServedWorld world =
                 ServedWorld.in(
