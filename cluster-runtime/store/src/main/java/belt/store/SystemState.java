@@ -111,9 +111,7 @@ public final class SystemState {
 
     /// Whether a service may receive the content of one of {@link #files}.
     public static boolean mayMount(ServiceSpec service, StoredFile file) {
-        return LegacyForms.findAccess(file)
-                .map(access -> access.mountedBy().equals(service.name()))
-                .orElse(true);
+        return LegacyForms.mayMount(service.name(), file.kind(), file.name(), file.labels());
     }
 
     /// A secret or config by name, unless it holds belt's own state.

@@ -24,6 +24,7 @@ import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
+import belt.operations.membership.upgrade.ReservedMount;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -184,6 +185,7 @@ final class Upgrade implements Command {
                 .ifPresent(execution::remarking);
         return execution
                 .checking(plan.managers()::requireQuorum)
+                .checking(() -> ReservedMount.requireNone(plan.reservedMounts()))
                 .showing(call.out()::applied)
                 .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
                 .checking(() ->
@@ -225,6 +227,8 @@ final class Upgrade implements Command {
     }
 
     private static void noteRefusal(Call call, UpgradePlan plan) {
+        plan.reservedMounts()
+                .forEach(mount -> call.risks().refused(mount.text() + ": " + mount.remedy()));
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {
             call.risks().refused(loss.text() + ": " + loss.remedy());

@@ -23,7 +23,7 @@ final class FileDispatcher {
         this.store = store;
     }
 
-    private record Found(StoredFile file, Cluster cluster) {}
+    private record Found(StoredFile file, Cluster cluster, boolean allowed) {}
 
     FileReply answer(NodeId node, FileRequest request) {
         Optional<Found> found = store.read(view -> find(view, node, request));
@@ -33,6 +33,13 @@ final class FileDispatcher {
                     "task " + request.task() + " has no secret or config " + request.file());
         }
         StoredFile file = found.get().file();
+        if (!found.get().allowed()) {
+            return refusal(
+                    request,
+                    "secret "
+                            + file.name()
+                            + " is reserved for belt: give the service its own secret");
+        }
         try {
             Bytes content =
                     DataKey.of(found.get().cluster().dataKey()).open(file.sealed(), file.id());
@@ -60,8 +67,11 @@ final class FileDispatcher {
                                         .anyMatch(each -> each.id().equals(request.file())))
                         .flatMap(spec ->
                                 SystemState.findFile(view, request.file())
-                                        .filter(file -> SystemState.mayMount(spec, file)))
-                        .map(file -> new Found(file, cluster));
+                                        .map(file ->
+                                                new Found(
+                                                        file,
+                                                        cluster,
+                                                        SystemState.mayMount(spec, file))));
     }
 
     private static boolean isWanted(Task task) {

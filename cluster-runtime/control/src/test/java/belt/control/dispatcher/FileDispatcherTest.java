@@ -91,9 +91,10 @@ class FileDispatcherTest {
                                         new FileRequest(cluster.running(own).getFirst().id(), id))
                                 .content())
                 .isEqualTo(CONTENT);
-        assertRefused(
-                desk.answer(
-                        node.id(), new FileRequest(cluster.running(users).getFirst().id(), id)));
+        FileReply refused =
+                desk.answer(node.id(), new FileRequest(cluster.running(users).getFirst().id(), id));
+        assertThat(refused.content()).isEqualTo(Bytes.empty());
+        assertThat(refused.error()).contains(name + " is reserved for belt");
     }
 
     private static void assertRefused(FileReply reply) {

@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 /// @param byDemotion what becomes of the tasks of the first part
 /// @param byDrain the same for the second
 /// @param batch how many workers are drained at once
-
+/// @param reservedMounts the mounts that upgraded managers would no longer serve
 public record UpgradePlan(
         List<NodeSummary> nodes,
         ManagerUpgradePlan managers,
         Relocation byDemotion,
         NodeUpgradePlan inPlace,
         Relocation byDrain,
-        int batch) {
+        int batch,
+        List<ReservedMount> reservedMounts) {
     public List<PlannedChange> planned() {
         return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();
     }

@@ -72,13 +72,19 @@ public record UpgradePlanner(
     private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others)
             throws InterruptedException {
         NodeUpgradePlan inPlace = NodeUpgradePlan.of(cluster, pending, others, nodes, scope);
+        boolean updatesManager =
+                managers.steps().stream().anyMatch(step -> !step.update().isEmpty())
+                        || inPlace.steps().stream()
+                                .anyMatch(
+                                        step -> step.node().manager() && !step.update().isEmpty());
         return new UpgradePlan(
                 nodes,
                 managers,
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
                 inPlace,
                 inPlace.relocation(cluster, apis, nodes, batch),
-                batch);
+                batch,
+                updatesManager ? ReservedMount.find(apis.manager().client()) : List.of());
     }
 
     private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {

@@ -57,6 +57,14 @@ public final class LegacyForms {
         return findSecretForm(file).map(form -> form.type().access());
     }
 
+    /// Whether a service may receive the content of a secret or config.
+    public static boolean mayMount(
+            String service, FileKind kind, String name, Map<String, String> labels) {
+        return findSecretForm(kind, name, labels)
+                .map(form -> form.type().access().mountedBy().equals(service))
+                .orElse(true);
+    }
+
     /// Whether a resource can have this name in its legacy form. True for kinds without one.
     public static boolean canRepresent(ResourceType<?> type, StoredResource resource) {
         return findLabelForm(type).stream()
