@@ -238,11 +238,14 @@ class RightsTest {
 
     @Test
     void onlyAdminsConnectToTheNodeAndToBeltsOwnServices() throws Exception {
-        for (String name : List.of("db", "host", ProxyLabels.SERVICE, GroupLabels.SERVICE)) {
+        for (String name :
+                List.of("db", "host", "privileged", ProxyLabels.SERVICE, GroupLabels.SERVICE)) {
             cluster.localTasks.put(
                     name,
                     new LocalTask(
-                            ServiceSpec.ofImage(name, "hello"),
+                            ServiceSpec.ofImage(name, "hello")
+                                    .changeContainer(container ->
+                                            container.privileged(name.equals("privileged"))),
                             name.equals("host"),
                             _ -> {
                                 throw new IOException("not listening");

@@ -38,7 +38,7 @@ final class PortForward implements Command {
                 .note(
                         "Listens on the loopback address until Ctrl-C. The TCP ports need not be published. New connections follow a task's replacement.")
                 .note(
-                        "Needs the role deploy; admin for belt's own services and for tasks on their node's network.")
+                        "Needs the role deploy; admin for belt's own services, and for tasks with host access or on their node's network.")
                 .unrecorded();
     }
 

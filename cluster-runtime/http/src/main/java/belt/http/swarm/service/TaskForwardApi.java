@@ -8,6 +8,7 @@ import belt.http.server.Router;
 import belt.http.swarm.node.ClientRole;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.LocalTask;
+import belt.model.HostAccess;
 import belt.model.ResourceAccess.Level;
 import belt.model.TaskId;
 import belt.spec.ApiError;
@@ -44,6 +45,9 @@ public final class TaskForwardApi {
         var role = new ClientRole(ClientRights.role(exchange));
         if (ReservedObjects.isReserved(task.spec())) {
             role.require(Level.ADMIN, "connecting to belt's own service " + service);
+        }
+        if (!HostAccess.restricted(task.spec().container()).isEmpty()) {
+            role.require(Level.ADMIN, service + " has host access: connecting to it");
         }
         if (task.sharesNodeNetwork()) {
             role.require(Level.ADMIN, service + " uses the network of its node: connecting to it");
