@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 
 /// The volumes of one engine.
 public final class VolumeCatalog {
+    /// beltd mounts generated files at these paths. They are not data.
+    private static final Set<String> NAME_FILES = Set.of("/etc/hosts", "/etc/resolv.conf");
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final EngineApi api;
@@ -71,7 +74,9 @@ public final class VolumeCatalog {
         for (JsonNode container : get("/containers/json?all=1")) {
             for (JsonNode mount : container.path("Mounts")) {
                 if (mount.path("Type").asText().equals("bind") && mount.path("RW").asBoolean()) {
-                    binds.add(mount.path("Source").asText());
+                    if (!NAME_FILES.contains(mount.path("Destination").asText())) {
+                        binds.add(mount.path("Source").asText());
+                    }
                 } else if (mount.has("Name")
                         && container.path("Labels").has("com.docker.swarm.task.id")) {
                     taskVolumes.add(mount.path("Name").asText());

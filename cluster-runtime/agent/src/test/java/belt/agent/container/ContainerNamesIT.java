@@ -117,6 +117,9 @@ class ContainerNamesIT {
                                     .output())
                     .contains("peer-b");
 
+            assertThat(docker.engine.volumes().mounts().writableBinds())
+                    .as("data on the node")
+                    .isEmpty();
             node.remove("a", "b");
             assertThat(files).isEmptyDirectory();
         } finally {
