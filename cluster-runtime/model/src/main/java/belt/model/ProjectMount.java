@@ -15,11 +15,6 @@ public record ProjectMount(String source, String image, boolean seedOnly) {
     /// Follows the stack's name in the name of a volume that replaces a bind.
     public static final String VOLUME_INFIX = "_bind-";
 
-    /// Whether a volume replaces a bind mount.
-    public static boolean isVolume(String name) {
-        return name.matches(".*" + VOLUME_INFIX + "(files|data|host)-.+");
-    }
-
     /// Whether a claim stands for a directory of its node rather than for a volume.
     public static boolean isNodePath(String claim) {
         return claim.contains(VOLUME_INFIX + "host-");
