@@ -187,6 +187,7 @@ final class CommandLines {
                     support bundle --nodes node1 trouble.zip
                     stack deploy --detach -c shop.yaml shop
                     stack deploy --detach -c shop.yaml --prune old
+                    stack rollback --detach old
                     stack rm old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1

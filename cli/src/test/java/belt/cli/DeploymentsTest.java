@@ -150,7 +150,7 @@ class DeploymentsTest {
     }
 
     @Test
-    void newContentRollsItsServicesAndOnlyTheVersionOfTheRollbackStays() throws IOException {
+    void newContentRollsItsServicesAndTheVersionsOfReleasesStay() throws IOException {
         String file =
                 """
                 services: {web: {image: hello, QUICK, secrets: [key], configs: [page]}}
@@ -165,9 +165,9 @@ class DeploymentsTest {
         deploy(0, file.formatted("two"));
         deploy(0, file.formatted("three"));
         assertThat(files(SharedFile.Kind.SECRET))
-                .containsExactlyInAnyOrder("shop_key.v2", "shop_key.v3");
+                .containsExactlyInAnyOrder("shop_key", "shop_key.v2", "shop_key.v3");
         assertThat(files(SharedFile.Kind.CONFIG))
-                .containsExactlyInAnyOrder("shop_page.v2", "shop_page.v3");
+                .containsExactlyInAnyOrder("shop_page", "shop_page.v2", "shop_page.v3");
         assertThat(nodes.tasks().all()).hasSize(3);
         deploy(0, file.formatted("three"));
         assertThat(run.out).contains("nothing to do");

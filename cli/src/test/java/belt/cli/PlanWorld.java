@@ -160,6 +160,7 @@ final class PlanWorld implements AutoCloseable {
 
     /// Puts all files back as they were at the beginning, where they were: machines of the provider `fake` are files.
     void restore() throws IOException {
+        api.resetReleases();
         try (var all = Files.walk(folder)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 if (!isSame(path, kept.resolve(folder.relativize(path)))) {

@@ -48,6 +48,7 @@ public final class CannedApi implements AutoCloseable {
             "Status":{"State":"running","Timestamp":"2026-05-04T10:00:00Z","ContainerStatus":{"ContainerID":"c0ffee"}}}\
             """;
 
+    private volatile CannedReleases releases = new CannedReleases();
     private final List<HttpsServer> servers = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<String> changes = new ArrayList<>();
@@ -137,7 +138,7 @@ public final class CannedApi implements AutoCloseable {
                 """
                 [{"Number":1,"At":"2026-05-04T10:00:00Z","Author":"ada","Command":"belt service scale web=2","Kind":"service",
                 "ID":"s1","Name":"web","Before":%s,"After":%s},
-                 {"Number":2,"At":"2026-05-04T10:00:00Z","Author":"ada","Command":"belt stack deploy old","Kind":"secret",
+                 {"Number":2,"At":"2026-05-04T10:00:00Z","Author":"ada","Command":"belt stack deploy old","Deployment":"deploy old d1","Kind":"secret",
                   "ID":"f1","Name":"word","Before":{"Name":"word"},"After":{"Name":"word"}}]\
                 """
                         .formatted(spec.replace("\"Replicas\":2", "\"Replicas\":1"), spec));
@@ -280,6 +281,11 @@ public final class CannedApi implements AutoCloseable {
         return taken;
     }
 
+    /// Discards what commands have stored.
+    public void resetReleases() {
+        releases = new CannedReleases();
+    }
+
     private void answer(HttpExchange exchange, int node) throws IOException {
         String method = exchange.getRequestMethod();
         String path = exchange.getRequestURI().getPath();
@@ -287,6 +293,18 @@ public final class CannedApi implements AutoCloseable {
         String standing = standings.getOrDefault(node, usual);
         if (path.startsWith("/belt/v1/images/")) {
             storeImage(exchange);
+            return;
+        }
+        if (path.startsWith(CannedReleases.PATH)) {
+            if (!method.equals("GET")) {
+                synchronized (this) {
+                    changes.add(method + " " + path);
+                }
+            }
+            reply(
+                    exchange,
+                    200,
+                    releases.respond(method, path, exchange.getRequestBody().readAllBytes()));
             return;
         }
         exchange.getRequestBody().readAllBytes();

@@ -6,6 +6,7 @@ import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.Deployment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -27,14 +28,26 @@ final class ApiRequests {
     private final Wire wire;
     private final ChangePolicy policy;
 
+    /// Header lines that are sent with every change.
+    private final String changeHeaders;
+
     ApiRequests(Wire wire, ChangePolicy policy) {
+        this(wire, policy, "");
+    }
+
+    private ApiRequests(Wire wire, ChangePolicy policy, String changeHeaders) {
+        this.changeHeaders = changeHeaders;
         this.wire = wire;
         this.policy = policy;
     }
 
     /// The same connections and policy, with a fallback for requests that need a manager.
     ApiRequests orElse(Supplier<ApiRequests> manager) {
-        return new ApiRequests(new Wire(wire, () -> manager.get().wire), policy);
+        return new ApiRequests(new Wire(wire, () -> manager.get().wire), policy, changeHeaders);
+    }
+
+    ApiRequests within(Deployment deployment) {
+        return new ApiRequests(wire, policy, Deployment.HEADER + ": " + deployment.text() + "\r\n");
     }
 
     String place() {
@@ -49,6 +62,7 @@ final class ApiRequests {
     Wire.Reply send(String method, String path, byte[] body, String headers) {
         if (!method.equals("GET")) {
             policy.requireAllowed(method, path, place());
+            return wire.ask(method, path, body, headers + changeHeaders);
         }
         return wire.ask(method, path, body, headers);
     }

@@ -3,6 +3,7 @@ package belt.client;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.core.BeltException;
+import belt.model.Deployment;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -59,6 +60,11 @@ public final class ClusterClient implements AutoCloseable {
     /// @param manager finds the one that gets the requests about the cluster then
     public ClusterClient orElse(Supplier<ClusterClient> manager) {
         return new ClusterClient(api.orElse(() -> manager.get().api));
+    }
+
+    /// This client with its connections. The history records its changes as parts of a deployment.
+    public ClusterClient within(Deployment deployment) {
+        return new ClusterClient(api.within(deployment));
     }
 
     /// `10.77.1.1:2376`.

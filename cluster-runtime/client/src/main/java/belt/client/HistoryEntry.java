@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.FileKind;
 import belt.model.NodeId;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A change of the cluster that somebody asked for.
@@ -139,5 +141,10 @@ public record HistoryEntry(
     /// `create`, `update`, `remove`.
     public String action() {
         return isCreation() ? "create" : isRemoval() ? "remove" : "update";
+    }
+
+    /// The deployment or rollback that this change is part of.
+    public Optional<Deployment> deployment() {
+        return Deployment.find(document.text("Deployment"));
     }
 }

@@ -1,6 +1,7 @@
 package belt.model;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// A change of the cluster that somebody asked for.
 ///
@@ -9,8 +10,15 @@ import java.time.Instant;
 /// @param author who asked for it
 /// @param command the command line, or the request if the client did not tell one
 /// @param edit what was changed
-public record PastChange(long number, Instant at, String author, String command, Edit edit) {
+/// @param deployment the deployment that it is part of; null if none
+public record PastChange(
+        long number,
+        Instant at,
+        String author,
+        String command,
+        Edit edit,
+        @Nullable Deployment deployment) {
     public PastChange stored(long newNumber, Instant now) {
-        return new PastChange(newNumber, now, author, command, edit);
+        return new PastChange(newNumber, now, author, command, edit, deployment);
     }
 }

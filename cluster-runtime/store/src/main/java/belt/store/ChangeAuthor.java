@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.model.Deployment;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -7,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name an operator's, or that of a user of a node
 /// @param command the command line, or the request
-public record ChangeAuthor(String name, String command) {
+/// @param deployment the deployment that the changes are part of; null if none
+public record ChangeAuthor(String name, String command, @Nullable Deployment deployment) {
     private static final ThreadLocal<@Nullable ChangeAuthor> CURRENT = new ThreadLocal<>();
+
+    public ChangeAuthor(String name, String command) {
+        this(name, command, null);
+    }
 
     /// A part of a thread's work.
     public interface Scope extends AutoCloseable {

@@ -87,7 +87,7 @@ final class Samples {
                 new Edit.OfService(
                         serviceId(1), spec("web1", replicas - 1), spec("web1", replicas));
         return new Action.RecordChange(
-                new PastChange(0, Instant.EPOCH, "ada", "belt service scale web1", edit));
+                new PastChange(0, Instant.EPOCH, "ada", "belt service scale web1", edit, null));
     }
 
     static NodeId nodeId(long number) {

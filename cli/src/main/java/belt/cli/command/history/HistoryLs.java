@@ -9,13 +9,19 @@ import belt.cli.output.View;
 import belt.client.HistoryEntry;
 import belt.core.Durations;
 import belt.core.Words;
+import belt.model.Deployment;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.diagnosis.history.ChangeGroup;
 import belt.spec.SpecChanges;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// `belt history`.
 final class HistoryLs implements Command {
@@ -25,6 +31,8 @@ final class HistoryLs implements Command {
             Opt.number("-n, --last", "COUNT")
                     .orElse(DEFAULT_COUNT)
                     .help("so many of the latest changes");
+    private final Opt<Boolean> expand =
+            Opt.flag("--expand").help("list each change of a deployment, as -o json does");
 
     @Override
     public Spec spec() {
@@ -32,7 +40,7 @@ final class HistoryLs implements Command {
                         Spec.Group.OBSERVE,
                         "history",
                         "Show who changed what in the cluster, and with which command")
-                .options(count)
+                .options(count, expand)
                 .example("belt history", "the latest 20 changes")
                 .example("belt undo 12", "takes one of them back")
                 .example("belt history -o json", "with the specs before and after")
@@ -44,24 +52,49 @@ final class HistoryLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<HistoryEntry> all = call.apis().manager().client().system().history();
+        List<HistoryEntry> history = call.apis().manager().client().system().history();
+        boolean expanded = call.has(expand) || call.out().structured();
+        List<ChangeGroup> all =
+                expanded
+                        ? history.stream().map(each -> new ChangeGroup(List.of(each))).toList()
+                        : ChangeGroup.of(history);
         int first = Math.max(0, all.size() - Math.max(0, call.get(count)));
-        call.out().list(view(call.io().clock().instant()), all.subList(first, all.size()));
+        call.out()
+                .list(view(call.io().clock().instant(), expanded), all.subList(first, all.size()));
         if (all.isEmpty() && call.io().terminals().out()) {
             call.out().say("nothing was changed yet");
         }
         return Exit.DONE;
     }
 
-    private static View<HistoryEntry> view(Instant now) {
-        return View.<HistoryEntry>of("change", each -> Long.toString(each.number()))
+    private static View<ChangeGroup> view(Instant now, boolean expanded) {
+        return View.<ChangeGroup>of("change", each -> Long.toString(each.last().number()))
                 .unsorted()
-                .column("CHANGE", each -> Long.toString(each.number()))
-                .column("AGE", each -> age(each.at(), now))
-                .column("WHO", HistoryEntry::author)
-                .column("WHAT", HistoryLs::what)
-                .droppable("COMMAND", 1, HistoryEntry::command)
-                .data(HistoryLs::data);
+                .column("CHANGE", each -> Long.toString(each.last().number()))
+                .column("AGE", each -> age(each.last().at(), now))
+                .column("WHO", each -> each.last().author())
+                .column("WHAT", each -> expanded ? what(each.last()) : summary(each))
+                .droppable("COMMAND", 1, each -> each.last().command())
+                .data(each -> data(each.last()));
+    }
+
+    /// `stack shop deployed: 1 secret, 3 services`.
+    private static String summary(ChangeGroup group) {
+        Deployment deployment = group.last().deployment().orElse(null);
+        if (deployment == null) {
+            return what(group.last());
+        }
+        var names = new TreeMap<String, Set<String>>();
+        group.changes()
+                .forEach(each ->
+                        names.computeIfAbsent(each.kind(), _ -> new HashSet<>()).add(each.name()));
+        return "stack %s %s: %s"
+                .formatted(
+                        deployment.stack(),
+                        deployment.rollback() ? "rolled back" : "deployed",
+                        names.entrySet().stream()
+                                .map(kind -> Words.count(kind.getValue().size(), kind.getKey()))
+                                .collect(Collectors.joining(", ")));
     }
 
     private static String age(Instant at, Instant now) {
@@ -92,6 +125,18 @@ final class HistoryLs implements Command {
         data.put("command", entry.command());
         data.put("action", entry.action());
         data.put("object", Map.of("kind", entry.kind(), "name", entry.name(), "id", entry.id()));
+        entry.deployment()
+                .ifPresent(each ->
+                        data.put(
+                                "deployment",
+                                new TreeMap<>(
+                                        Map.of(
+                                                "id",
+                                                each.id(),
+                                                "stack",
+                                                each.stack(),
+                                                "rollback",
+                                                each.rollback()))));
         data.putAll(entry.specsAsData());
         return data;
     }

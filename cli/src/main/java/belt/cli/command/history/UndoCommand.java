@@ -3,13 +3,16 @@ package belt.cli.command.history;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
+import belt.cli.command.stack.RollbackRun;
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.NodeSpec;
 import belt.model.Role;
@@ -17,24 +20,32 @@ import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.diagnosis.history.DeploymentUndo;
 import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// `belt undo`.
 final class UndoCommand implements Command {
+    private final Opt<Boolean> only =
+            Opt.flag("--only").help("undo this change alone, not its whole deployment");
+    private final RollbackRun rollback = new RollbackRun();
+
     @Override
     public Spec spec() {
-        return Spec.of(Spec.Group.OBSERVE, "undo", "Take a change of the cluster back")
+        return rollback.addTo(
+                        Spec.of(Spec.Group.OBSERVE, "undo", "Take a change of the cluster back")
+                                .options(only))
                 .arguments("[CHANGE]")
                 .example("belt undo", "the latest change; asks first")
                 .example("belt undo --plan 12", "what it would do for change 12 of belt history")
                 .note(
                         "Refused if the object was changed since (exit code 6), and for removed nodes, secrets and configs (exit code"
-                                + " 10), which the cluster does not keep. With -y, the change of somebody else needs its number.");
+                                + " 10), which the cluster does not keep. With -y, the change of somebody else needs its number. A deployment is undone as by belt stack rollback.");
     }
 
     @Override
@@ -42,10 +53,19 @@ final class UndoCommand implements Command {
         long number = call.arguments().isEmpty() ? 0 : number(call.argument(0));
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
-        Undo undo = Undo.of(client.system().history(), number);
-        PlannedChange plan = undo.plan(client);
-        new UndoGuard(apis, call.prompt(), call.io().clock(), undo.entry()).check(number != 0);
+        List<HistoryEntry> history = client.system().history();
+        Undo undo = Undo.of(history, number);
         HistoryEntry entry = undo.entry();
+        var undoGuard = new UndoGuard(apis, call.prompt(), call.io().clock(), entry);
+        Optional<Deployment> deployment = entry.deployment();
+        if (deployment.isPresent() && !call.has(only)) {
+            undoGuard.check(number != 0);
+            return rollback.run(
+                    call,
+                    new DeploymentUndo(entry, deployment.get()).plan(client, history, number != 0));
+        }
+        PlannedChange plan = undo.plan(client);
+        undoGuard.check(number != 0);
         ServiceSpec before = entry.edit() instanceof Edit.OfService edit ? edit.before() : null;
         var guard =
                 new RelocationGuard(

@@ -14,6 +14,7 @@ public final class StackCommands implements Catalog {
                 "stack ls",
                 "stack services",
                 "stack ps",
+                "stack rollback",
                 "stack rm",
                 "stack config");
     }
@@ -25,6 +26,7 @@ public final class StackCommands implements Catalog {
             case "stack ls" -> new StackLs();
             case "stack services" -> new StackServices();
             case "stack ps" -> new StackPs();
+            case "stack rollback" -> new StackRollback();
             case "stack rm" -> new StackRm();
             case "stack config" -> new StackConfig();
             default -> null;

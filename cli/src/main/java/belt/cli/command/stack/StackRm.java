@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
+import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.stack.LiveStack;
@@ -35,7 +36,7 @@ final class StackRm implements Command {
         List<StackPlan> plans = new ArrayList<>();
         for (String name : call.arguments()) {
             LiveStack own = live.of(name);
-            if (own.isEmpty()) {
+            if (own.isEmpty() && client.resources().find(StackReleases.KIND, name).isEmpty()) {
                 throw StackNames.unknown(client, name);
             }
             plans.add(StackPlan.removal(name, own));

@@ -5,6 +5,7 @@ import belt.model.ImageSummary;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.state.StackReleases;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +39,13 @@ final class ImageCatalog {
         holders.forEach(
                 holder -> holder.held().forEach(image -> add(image, holder.isManager(view))));
         for (Service service : view.services()) {
-            use(service, service.spec());
-            use(service, service.previousSpec());
+            use(service.spec());
+            use(service.previousSpec());
         }
+        view.resources(StackReleases.KIND).stream()
+                .map(StackReleases.KIND::decode)
+                .flatMap(StackReleases::specs)
+                .forEach(this::use);
     }
 
     private void add(ImageSummary image, boolean believed) {
@@ -59,13 +64,13 @@ final class ImageCatalog {
         return other.tag().given().isAfter(one.tag().given()) ? other : one;
     }
 
-    private void use(Service service, @Nullable ServiceSpec spec) {
+    private void use(@Nullable ServiceSpec spec) {
         if (spec != null) {
-            spec.container().images().forEach(reference -> useImage(service, reference));
+            spec.container().images().forEach(reference -> useImage(spec, reference));
         }
     }
 
-    private void useImage(Service service, String reference) {
+    private void useImage(ServiceSpec spec, String reference) {
         references.add(reference);
         ClusterImage.find(reference)
                 .flatMap(image ->
@@ -73,8 +78,7 @@ final class ImageCatalog {
                                 ? Optional.ofNullable(names.get(image.name())).map(Named::digest)
                                 : Optional.of(image.digest()))
                 .ifPresent(digest ->
-                        users.computeIfAbsent(digest, _ -> new TreeSet<>())
-                                .add(service.spec().name()));
+                        users.computeIfAbsent(digest, _ -> new TreeSet<>()).add(spec.name()));
     }
 
     /// Each with the names that it has now.
@@ -110,7 +114,7 @@ final class ImageCatalog {
         return wanted;
     }
 
-    /// The images of all present and previous specs, as these name them.
+    /// The images of all present and previous specs and of retained releases, as these name them.
     Set<String> references() {
         return references;
     }

@@ -89,6 +89,12 @@ final class Commit {
 
     private static Action record(ChangeAuthor author, Edit edit) {
         return new Action.RecordChange(
-                new PastChange(0, Instant.EPOCH, author.name(), author.command(), edit));
+                new PastChange(
+                        0,
+                        Instant.EPOCH,
+                        author.name(),
+                        author.command(),
+                        edit,
+                        author.deployment()));
     }
 }

@@ -16,6 +16,9 @@ import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.state.Release;
+import belt.model.state.StackReleases;
+import belt.store.Action;
 import belt.store.View;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -207,6 +210,22 @@ class ImageRoutingTest {
                 .containsExactly(TWO);
         assertThat(workers.stream().flatMap(each -> each.got.stream()))
                 .containsExactlyElementsOf(other.got);
+    }
+
+    @Test
+    void aRetainedReleaseKeepsItsImages() {
+        manager().has(image(ONE), image(TWO));
+        var release =
+                new Release(
+                        List.of(ServiceSpec.ofImage("shop_web", "belt.internal/shop@" + ONE)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "d1");
+        var releases =
+                new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());
+        cluster.propose(new Action.PutResource(StackReleases.KIND.encode("shop", releases), 0));
+        assertThat(used(worker())).contains(ONE).doesNotContain(TWO);
     }
 
     private static List<String> used(Member node) {

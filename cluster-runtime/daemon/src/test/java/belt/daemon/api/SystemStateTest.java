@@ -16,6 +16,7 @@ import belt.core.Secret;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Deployment;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
@@ -30,6 +31,8 @@ import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.model.state.MirrorPart;
 import belt.model.state.OperationRecord;
+import belt.model.state.Release;
+import belt.model.state.StackReleases;
 import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
@@ -301,5 +304,31 @@ class SystemStateTest {
                             ci.resources().list(AcmeOrder.KIND).stream()
                                     .anyMatch(order -> !order.secretId().equals(first.secretId())));
         }
+    }
+
+    @Test
+    void theDeployRoleStoresOnlySpecsThatServicesHave() throws IOException {
+        cluster.add().init();
+        try (ClusterClient ci = deployer(cluster.addManager())) {
+            var deployment = new Deployment("shop", "d1", false);
+            ci.within(deployment).services().create(ServiceSpec.ofImage("shop_web", "hello"));
+            assertThat(ci.system().history().getLast().deployment()).contains(deployment);
+            ServiceSpec web = ci.services().require("shop_web").spec();
+            storeRelease(ci, web);
+            assertThatThrownBy(() -> storeRelease(ci, web.withCommand(List.of("other"))))
+                    .hasMessageContaining("needs the role admin");
+            assertThatThrownBy(() -> storeRelease(ci, web.withRegistryAuth(TOKEN)))
+                    .hasMessageContaining("registry credentials");
+        }
+    }
+
+    private static void storeRelease(ClusterClient client, ServiceSpec spec) {
+        var release = new Release(List.of(spec), List.of(), List.of(), List.of(), "d1");
+        client.resources()
+                .put(
+                        StackReleases.KIND,
+                        "shop",
+                        new StackReleases(
+                                List.of(release), "d1", true, List.of(), List.of(), List.of()));
     }
 }

@@ -2,6 +2,7 @@ package belt.http.relay;
 
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
+import belt.model.Deployment;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import belt.store.ChangeAuthor;
@@ -84,6 +85,10 @@ public final class LeaderForwarder {
                         .with(ClientRights.ROLE, ClientRights.role(exchange).toString())
                         .with(AUTHOR, encoded(author.name()))
                         .with(COMMAND, encoded(author.command()));
+        Deployment deployment = author.deployment();
+        if (deployment != null) {
+            relay.with(Deployment.HEADER, deployment.text());
+        }
         String operator = ClientRights.forwarded(exchange);
         if (operator != null) {
             relay.with(ClientRights.OPERATOR, operator);

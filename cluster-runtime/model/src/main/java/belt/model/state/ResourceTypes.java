@@ -25,7 +25,8 @@ public final class ResourceTypes {
                     MirrorLease.KIND,
                     MirrorPart.KIND,
                     NodeVolumes.KIND,
-                    OperationRecord.KIND);
+                    OperationRecord.KIND,
+                    StackReleases.KIND);
 
     private ResourceTypes() {}
 

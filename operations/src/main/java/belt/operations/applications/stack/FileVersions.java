@@ -134,7 +134,7 @@ final class FileVersions {
                                 : container.configs(references));
     }
 
-    private static Stream<FileReference> references(ServiceSpec service, FileKind kind) {
+    static Stream<FileReference> references(ServiceSpec service, FileKind kind) {
         return (kind == FileKind.SECRET
                         ? service.container().secrets()
                         : service.container().configs())
@@ -185,11 +185,15 @@ final class FileVersions {
                 .isPresent();
     }
 
-    private static boolean uses(ServiceSpec service, FileSpec file) {
+    static boolean uses(ServiceSpec service, FileSpec file) {
+        return names(service, file.kind()).anyMatch(file.name()::equals);
+    }
+
+    /// The secrets or configs that a service mounts, or that its routes use.
+    static Stream<String> names(ServiceSpec service, FileKind kind) {
         return Stream.concat(
-                        references(service, file.kind()).map(FileReference::name),
-                        StackRoutes.files(service, file.kind()))
-                .anyMatch(file.name()::equals);
+                references(service, kind).map(FileReference::name),
+                StackRoutes.files(service, kind));
     }
 
     /// A former version of a backup's password may be the only one that opens its repository.

@@ -11,6 +11,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.plan.Plan;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +65,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// @param own its objects
     public static StackPlan removal(String stack, LiveStack own) {
         var steps = new ArrayList<StackStep>();
+        steps.add(new StackStep.ForgetReleases());
         own.services()
                 .forEach(each -> steps.add(new StackStep.RemoveService(each.id(), each.name())));
         own.files().forEach(each -> steps.add(new StackStep.RemoveFile(each)));
@@ -90,11 +92,15 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// If the cluster refuses an object, the objects created so far are removed, so that a new stack exists completely or not at all.
     @Override
     public void execute(StackRun run) throws InterruptedException {
+        run.begin(this);
         requireCapableManagers(run.manager());
         HostAccessPlan.requireRole(run.manager(), services());
         try {
             for (StackStep step : steps) {
                 run.checkStop();
+                if (step.changes()) {
+                    run.requireLatest();
+                }
                 step.execute(run);
             }
         } catch (BeltException.InvalidInput
@@ -104,6 +110,15 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         } finally {
             run.keepCreated();
         }
+        run.releases().finish(run.manager());
+    }
+
+    @Override
+    public List<PlannedChange> planned() {
+        return steps.stream()
+                .filter(step -> !(step instanceof StackStep.Bookkeeping))
+                .map(StackStep::planned)
+                .toList();
     }
 
     /// @throws BeltException.InvalidInput if a manager is too old for one of the services

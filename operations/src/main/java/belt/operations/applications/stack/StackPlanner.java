@@ -65,8 +65,10 @@ public final class StackPlanner {
         StackSpec pinned =
                 StackBuilds.resolve(
                         manager, images.resolve(manager, versioned, live, options.resolve()), live);
-        return withReruns(
-                manager, live, claims.addTo(StackPlan.compare(pinned, live, options.leftovers())));
+        ReleasePlanning releases = ReleasePlanning.of(manager, pinned, all);
+        StackPlan compared = StackPlan.compare(releases.stack(), live, options.leftovers());
+        return releases.addTo(
+                withReruns(manager, live, claims.addTo(releases.retaining(manager, compared))));
     }
 
     /// The plan of `belt up` for a cluster that does not exist yet.
@@ -90,7 +92,7 @@ public final class StackPlanner {
                                                 leftovers))
                                 .steps());
         steps.addFirst(new StackStep.ResolveReferences(stack));
-        return new StackPlan(stack.name(), steps);
+        return ReleasePlanning.ofNew(stack).addTo(new StackPlan(stack.name(), steps));
     }
 
     private ClaimPlan claims(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {

@@ -11,6 +11,11 @@ public enum StackProblem implements ProblemCode {
     CLAIM("stack.claim-refused", "Run the command that the message names, then deploy again"),
     SEVERAL_WRITERS(
             "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
+    CONCURRENT("stack.concurrent-deployment", "Check belt history, then run the command again"),
+    NO_RELEASE("stack.no-earlier-release", "Deploy the earlier version from its files"),
+    CANNOT_RESTORE(
+            "stack.cannot-roll-back",
+            "Fix what the message names, or deploy the earlier version from its files"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
 

@@ -20,6 +20,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// What the steps of a {@link StackPlan} act on, and what they pass to later steps: the digests of images, and how to undo their changes.
 /// Not thread-safe.
@@ -35,6 +37,8 @@ public final class StackRun {
 
     /// The images whose digests were unknown when the plan was made, by name.
     private final Map<String, PinnedImage> pinned = new HashMap<>();
+
+    private @Nullable ReleaseRecorder releases;
 
     public StackRun(
             Apis apis,
@@ -54,7 +58,25 @@ public final class StackRun {
     }
 
     ClusterClient manager() throws InterruptedException {
-        return apis.manager().client();
+        ClusterClient client = apis.manager().client();
+        return releases == null ? client : releases.attribute(client);
+    }
+
+    void begin(StackPlan plan) {
+        releases = new ReleaseRecorder(out, plan);
+    }
+
+    /// The recorder of the plan that is being executed.
+    ReleaseRecorder releases() {
+        return Objects.requireNonNull(releases);
+    }
+
+    /// @throws BeltException.Conflict if another deployment of the stack has taken over
+    void requireLatest() throws InterruptedException {
+        if (releases().isSuperseded(manager())) {
+            keepCreated(); // the other deployment may use them
+            throw releases().concurrent();
+        }
     }
 
     Reporter out() {

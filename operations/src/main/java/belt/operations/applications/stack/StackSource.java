@@ -28,6 +28,12 @@ public record StackSource(
     static final StackSource NONE =
             new StackSource(Map.of(), Map.of(), Map.of(), List.of(), Set.of(), Set.of(), List.of());
 
+    /// For objects that come from no file, but are deployed in an order.
+    static StackSource ofDependencies(Map<String, List<Dependency>> dependencies) {
+        return new StackSource(
+                Map.of(), dependencies, Map.of(), List.of(), Set.of(), Set.of(), List.of());
+    }
+
     String place(ObjectName object) {
         return places.getOrDefault(object, object.toString());
     }

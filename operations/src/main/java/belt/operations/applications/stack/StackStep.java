@@ -10,6 +10,8 @@ import belt.core.Deadline;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.state.Release;
+import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
@@ -429,6 +431,79 @@ public sealed interface StackStep extends Step<StackRun> {
 
         @Override
         public void execute(StackRun run) {}
+    }
+
+    /// Updates the stack's stored releases. Plans do not list these steps.
+    sealed interface Bookkeeping extends StackStep {
+        @Override
+        default PlannedChange planned() {
+            return PlannedChange.keep("releases", "", "");
+        }
+    }
+
+    /// Saves the release that the following steps replace.
+    ///
+    /// @param seen the state from which the plan was made
+    record RecordRelease(
+            ReleaseState seen,
+            List<Release.Prerequisite> prerequisites,
+            List<ServiceSpec> skippedJobs)
+            implements Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.releases().beginDeployment(run.manager(), this);
+        }
+    }
+
+    /// Has no effect if the plan removes only some of the stack's services.
+    record ForgetReleases() implements Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.releases().beginRemoval(run.manager());
+        }
+    }
+
+    /// Makes the previous release the current one, once the following steps have succeeded.
+    record RestoreRelease(String stack, ReleaseState seen) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update("stack", stack, "roll back to the previous release");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.releases().beginRollback(run.manager(), seen);
+        }
+
+        @Override
+        public String input() {
+            return seen.stored().deployment();
+        }
+    }
+
+    /// Creates a service of a release. The plan shows all its settings, because the operator has no file that does.
+    record RestoreService(CreateService creation) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            ServiceSpec spec = creation.spec();
+            return creation.planned()
+                    .with(SpecDiff.lines(ServiceSpec.ofImage(spec.name(), ""), spec));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            creation.execute(run);
+        }
+
+        @Override
+        public Optional<ServiceSpec> deployed() {
+            return creation.deployed();
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            creation.applyTo(forecast);
+        }
     }
 
     /// Something that stays as it is.

@@ -14,6 +14,7 @@ import belt.model.ResourceChange;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.state.ResourceTypes;
+import belt.model.state.StackReleases;
 import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
@@ -98,6 +99,9 @@ public final class ResourcesApi {
         var resource =
                 new StoredResource(type.name(), parts.getLast(), Meta.NEW, bytes(body, "Payload"));
         validate(type, resource);
+        if (type.equals(StackReleases.KIND)) {
+            ReleaseCheck.check(leading.store(), ClientRole.of(exchange, leading.store()), resource);
+        }
         Bytes secret = bytes(body, "Secret");
         boolean mountable = !type.access().mountedBy().isEmpty();
         if (mountable != (secret.length() > 0)) {

@@ -14,6 +14,7 @@ import belt.spec.json.NodeSpecJson;
 import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,8 @@ public final class HistoryApi {
         o.time("At", change.at());
         o.text("Author", change.author());
         o.text("Command", change.command());
+        Optional.ofNullable(change.deployment())
+                .ifPresent(deployment -> o.text("Deployment", deployment.text()));
         switch (change.edit()) {
             case Edit.OfService(var id, var before, var after) -> {
                 String name = after != null ? after.name() : before == null ? "" : before.name();

@@ -3,9 +3,11 @@ package belt.http.swarm.node;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.Exchange;
 import belt.http.server.PeerIdentity;
+import belt.model.Deployment;
 import belt.store.ChangeAuthor;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out who asked for a change, and with which command, for the cluster's history.
@@ -17,7 +19,12 @@ final class Requester {
 
     /// @param hostname this node's name
     static ChangeAuthor of(Exchange exchange, String hostname) {
-        return new ChangeAuthor(name(exchange, hostname), command(exchange));
+        return new ChangeAuthor(
+                name(exchange, hostname),
+                command(exchange),
+                Optional.ofNullable(exchange.header(Deployment.HEADER))
+                        .flatMap(Deployment::find)
+                        .orElse(null));
     }
 
     private static String name(Exchange exchange, String hostname) {

@@ -1,0 +1,30 @@
+package belt.model;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Identifies one deployment or rollback of a stack. The history stores it with each of its changes.
+///
+/// @param id random
+public record Deployment(String stack, String id, boolean rollback) {
+    /// The request header that carries {@link #text}.
+    public static final String HEADER = "X-Belt-Deployment";
+
+    private static final Pattern TEXT =
+            Pattern.compile("(deploy|rollback) ([a-zA-Z0-9_.-]{1,200}) ([a-z0-9]{1,40})");
+
+    /// Reads {@link #text}; empty for anything else.
+    public static Optional<Deployment> find(String text) {
+        Matcher words = TEXT.matcher(text);
+        return words.matches()
+                ? Optional.of(
+                        new Deployment(
+                                words.group(2), words.group(3), words.group(1).equals("rollback")))
+                : Optional.empty();
+    }
+
+    public String text() {
+        return (rollback ? "rollback " : "deploy ") + stack + " " + id;
+    }
+}

@@ -1,0 +1,52 @@
+package belt.model.state;
+
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// A state of a stack to which it can be rolled back. Specs refer to networks by name, and contain neither registry credentials nor the
+/// content of secrets.
+///
+/// @param services the services that a rollback restores
+/// @param jobs the services that run once when they are deployed; a rollback leaves them alone
+/// @param networks the stack's own networks that the services use
+/// @param replacedBy the id of the latest deployment that started from this release
+public record Release(
+        List<ServiceSpec> services,
+        List<ServiceSpec> jobs,
+        List<NetworkSpec> networks,
+        List<Prerequisite> prerequisites,
+        String replacedBy) {
+    /// A service that another one waits for.
+    ///
+    /// @param healthy whether it has to be healthy, rather than only started
+    /// @param required false if its failure does not stop a rollback
+    public record Prerequisite(
+            String dependent, String service, boolean healthy, boolean required) {}
+
+    public Release {
+        services = List.copyOf(services);
+        jobs = List.copyOf(jobs);
+        networks = List.copyOf(networks);
+        prerequisites = List.copyOf(prerequisites);
+    }
+
+    /// A service's spec in the form that a release stores.
+    ///
+    /// @param networks names by id
+    public static ServiceSpec normalize(ServiceSpec spec, Map<String, String> networks) {
+        return spec.withRegistryAuth(null)
+                .withNetworkNames(networks)
+                .changeTask(task -> task.withForceUpdate(0));
+    }
+
+    public Stream<ServiceSpec> specs() {
+        return Stream.concat(services.stream(), jobs.stream());
+    }
+
+    public Release withReplacedBy(String deployment) {
+        return new Release(services, jobs, networks, prerequisites, deployment);
+    }
+}

@@ -1,0 +1,136 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.model.ServiceSpec;
+import belt.model.state.Release;
+import belt.model.state.StackReleases;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.service.ServiceOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Adapts the plan of a deployment to the stack's releases.
+///
+/// @param stack with the current specs in place of the skipped jobs
+/// @param skippedJobs the jobs that have already run with the release to which the stack was rolled back
+record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> skippedJobs) {
+    /// For a cluster that does not exist yet.
+    static ReleasePlanning ofNew(StackSpec stack) {
+        return new ReleasePlanning(stack, ReleaseState.EMPTY, List.of());
+    }
+
+    static ReleasePlanning of(ClusterClient manager, StackSpec stack, LiveStack live) {
+        ReleaseState state = ReleaseState.read(manager, stack.name(), live);
+        var skipped = new ArrayList<ServiceSpec>();
+        var kept = new HashMap<String, ServiceSpec>();
+        for (ServiceSpec job : state.stored().skippedJobs()) {
+            ServiceSpec wanted = stack.services().get(job.name());
+            ServiceSummary current = live.service(job.name()).orElse(null);
+            if (wanted != null
+                    && current != null
+                    && ReleaseState.isSame(job, wanted)
+                    && !ReleaseState.isSame(
+                            job, current.spec().withNetworkNames(live.networkNames()))
+                    && wanted.task().forceUpdate() <= current.spec().task().forceUpdate()
+                    && ServiceOutcome.hasCompleted(manager, current)) {
+                skipped.add(job);
+                kept.put(job.name(), current.spec());
+            }
+        }
+        return new ReleasePlanning(
+                stack.mapServices(spec -> kept.getOrDefault(spec.name(), spec)), state, skipped);
+    }
+
+    /// Records the release after the builds, so that a failed build leaves no trace.
+    StackPlan addTo(StackPlan plan) {
+        var steps = new ArrayList<>(plan.steps());
+        steps.replaceAll(step ->
+                step instanceof StackStep.Keep keep
+                                && keep.kind().equals("service")
+                                && ReleaseState.find(skippedJobs.stream(), keep.name()).isPresent()
+                        ? new StackStep.Keep(
+                                "service",
+                                keep.name(),
+                                "not run again: this version ran before the rollback")
+                        : step);
+        long preparations =
+                steps.stream()
+                        .takeWhile(step ->
+                                step instanceof StackStep.BuildImage
+                                        || step instanceof StackStep.ResolveReferences)
+                        .count();
+        steps.add((int) preparations, step());
+        return new StackPlan(plan.stack(), steps);
+    }
+
+    /// Drops the removals of objects that are still needed after the plan, by retained releases or by skipped jobs.
+    StackPlan retaining(ClusterClient manager, StackPlan plan) {
+        if (plan.steps().stream()
+                        .noneMatch(step ->
+                                step instanceof StackStep.RemoveFile
+                                        || step instanceof StackStep.RemoveNetwork)
+                || !manager.resources().supports(StackReleases.KIND)) {
+            return plan;
+        }
+        List<String> changed = state.changedBy(plan);
+        StackReleases after =
+                changed.isEmpty() ? state.stored() : state.begin("", changed, step()).bounded();
+        List<ServiceSpec> needed =
+                Stream.concat(
+                                after.specs(),
+                                skippedJobs.stream()
+                                        .flatMap(job ->
+                                                ReleaseState.find(
+                                                        state.current().specs(), job.name())
+                                                        .stream()))
+                        .toList();
+        return new StackPlan(
+                plan.stack(),
+                plan.steps().stream()
+                        .filter(step ->
+                                switch (step) {
+                                    case StackStep.RemoveFile(SharedFile file) ->
+                                            needed.stream()
+                                                    .noneMatch(spec ->
+                                                            FileVersions.uses(spec, file.spec()));
+                                    case StackStep.RemoveNetwork network ->
+                                            needed.stream()
+                                                    .flatMap(
+                                                            spec -> spec.task().networks().stream())
+                                                    .noneMatch(each ->
+                                                            each.target().equals(network.name()));
+                                    default -> true;
+                                })
+                        .toList());
+    }
+
+    private StackStep.RecordRelease step() {
+        var prerequisites = new ArrayList<Release.Prerequisite>();
+        for (String service : stack.services().keySet()) {
+            addPrerequisites(service, service, prerequisites);
+        }
+        return new StackStep.RecordRelease(
+                state, prerequisites.stream().distinct().toList(), skippedJobs);
+    }
+
+    /// A rollback runs no job, so a service waits for what its jobs would have waited for.
+    private void addPrerequisites(
+            String dependent, String service, List<Release.Prerequisite> found) {
+        for (Dependency each : stack.dependencies(service)) {
+            if (each.condition() == Dependency.Condition.SERVICE_COMPLETED_SUCCESSFULLY) {
+                addPrerequisites(dependent, each.service(), found);
+            } else {
+                found.add(
+                        new Release.Prerequisite(
+                                dependent,
+                                each.service(),
+                                each.condition() == Dependency.Condition.SERVICE_HEALTHY,
+                                each.required()));
+            }
+        }
+    }
+}

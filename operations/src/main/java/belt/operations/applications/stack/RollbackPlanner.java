@@ -1,0 +1,272 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.ClaimLabel;
+import belt.model.FileKind;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
+import belt.model.state.Release;
+import belt.model.state.StackReleases;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.service.ServiceOutcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Plans the return of a stack to its previous release. The plan runs no job, and leaves volumes, claims and backups as they are.
+public final class RollbackPlanner {
+    /// @param restored the objects that the plan restores
+    /// @param relocation what it does to tasks and their data
+    /// @param deployment the id of the deployment that it reverts
+    public record Rollback(
+            StackSpec restored, StackPlan plan, Relocation relocation, String deployment) {}
+
+    private final ClusterClient manager;
+    private final String stack;
+    private final LiveStack live;
+
+    private RollbackPlanner(ClusterClient manager, String stack, LiveStack live) {
+        this.manager = manager;
+        this.stack = stack;
+        this.live = live;
+    }
+
+    /// @throws BeltException.Refused if there is no earlier release, or it cannot be restored
+    public static Rollback plan(ClusterClient manager, String stack) {
+        return new RollbackPlanner(manager, stack, LiveStack.of(manager)).plan();
+    }
+
+    private Rollback plan() {
+        ReleaseState state = ReleaseState.read(manager, stack, live);
+        Release release = state.stored().findPrevious().orElseThrow(this::noRelease);
+        StackSpec wanted = restored(release);
+        var steps = new ArrayList<StackStep>();
+        steps.add(new StackStep.RestoreRelease(stack, state));
+        wanted.services().values().forEach(this::check);
+        requireNetworks(wanted);
+        wanted.services().values().stream()
+                .flatMap(this::replacedFiles)
+                .distinct()
+                .forEach(steps::add);
+
+        var excluded = new HashSet<String>();
+        for (ServiceSummary service :
+                live.of(stack).services().stream()
+                        .sorted(Comparator.comparing(ServiceSummary::name))
+                        .toList()) {
+            findOwnStep(service, wanted, release)
+                    .ifPresent(step -> {
+                        steps.add(step);
+                        excluded.add(service.name());
+                    });
+        }
+        release.jobs().stream()
+                .filter(job -> live.service(job.name()).isEmpty())
+                .forEach(job ->
+                        steps.add(
+                                new StackStep.Keep(
+                                        "job", job.name(), "not created: a rollback runs no job")));
+        StackPlan.of(
+                        wanted,
+                        live.withoutServices(service -> excluded.contains(service.name())),
+                        StackPlan.Leftovers.PRUNE)
+                .steps()
+                .forEach(step ->
+                        steps.add(
+                                step instanceof StackStep.CreateService creation
+                                        ? new StackStep.RestoreService(creation)
+                                        : step));
+
+        var plan = new StackPlan(stack, steps);
+        requireImages(plan);
+        Relocation relocation = plan.relocation(manager);
+        if (!relocation.reassignments().isEmpty()) {
+            Relocation.Reassignment move = relocation.reassignments().getFirst();
+            String volume = move.volumes().getFirst();
+            throw cannotRestore(
+                            "its services ran on %s, but volume %s is on %s"
+                                    .formatted(move.to(), volume, move.from().hostname()))
+                    .withRemedy("belt volume move " + volume + " " + move.to());
+        }
+        return new Rollback(wanted, plan, relocation, release.replacedBy());
+    }
+
+    /// The step for a service that is not simply compared with the release.
+    private Optional<StackStep> findOwnStep(
+            ServiceSummary service, StackSpec wanted, Release release) {
+        ServiceSpec spec = wanted.services().get(service.name());
+        if (spec != null) {
+            // A service cannot change its mode.
+            return spec.mode().getClass() == service.spec().mode().getClass()
+                    ? Optional.empty()
+                    : Optional.of(new StackStep.RemoveService(service.id(), service.name()));
+        }
+        if (BackupSpecs.findVolume(service.spec()).isPresent()) {
+            return Optional.of(
+                    new StackStep.Keep(
+                            "job", service.name(), "stays: a rollback does not change backups"));
+        }
+        return ReleaseState.find(release.specs(), service.name()).isPresent()
+                        || ServiceOutcome.runsOnce(manager, service)
+                ? Optional.of(
+                        new StackStep.Keep("job", service.name(), "stays: a rollback runs no job"))
+                : Optional.empty();
+    }
+
+    private StackSpec restored(Release release) {
+        var services = new LinkedHashMap<String, ServiceSpec>();
+        for (ServiceSpec spec : release.services()) {
+            if ((!spec.job() || spec.schedule().isPresent())
+                    && BackupSpecs.findVolume(spec).isEmpty()) {
+                services.put(
+                        spec.name(),
+                        live.service(spec.name())
+                                .map(current -> withClaimsOf(current.spec(), spec))
+                                .orElse(spec));
+            }
+        }
+        var networks = new TreeMap<String, NetworkSpec>();
+        release.networks().forEach(network -> networks.put(network.name(), network));
+        var dependencies = new HashMap<String, List<Dependency>>();
+        for (Release.Prerequisite each : release.prerequisites()) {
+            if (services.containsKey(each.service())) {
+                dependencies
+                        .computeIfAbsent(each.dependent(), _ -> new ArrayList<>())
+                        .add(
+                                new Dependency(
+                                        each.service(),
+                                        each.healthy()
+                                                ? Dependency.Condition.SERVICE_HEALTHY
+                                                : Dependency.Condition.SERVICE_STARTED,
+                                        each.required()));
+            }
+        }
+        return new StackSpec(
+                stack, networks, List.of(), services, StackSource.ofDependencies(dependencies));
+    }
+
+    /// Volumes that both specs mount stay claimed or unclaimed: the leader would release a claim that a service stops listing.
+    private static ServiceSpec withClaimsOf(ServiceSpec current, ServiceSpec earlier) {
+        var now = new ServiceVolumes(current);
+        var then = new ServiceVolumes(earlier);
+        var claimed = new TreeSet<>(then.listed());
+        claimed.removeIf(now::follows);
+        now.listed().stream().filter(then::uses).forEach(claimed::add);
+        if (claimed.equals(Set.copyOf(then.listed()))) {
+            return earlier;
+        }
+        return claimed.isEmpty()
+                ? earlier.withoutLabel(ClaimLabel.NAME)
+                : earlier.withLabel(ClaimLabel.NAME, String.join(",", claimed));
+    }
+
+    private void check(ServiceSpec spec) {
+        if (!LiveStack.belongs(spec.labels(), stack)
+                || live.service(spec.name())
+                        .filter(other -> !LiveStack.belongs(other.labels(), stack))
+                        .isPresent()) {
+            throw cannotRestore("service " + spec.name() + " does not belong to the stack")
+                    .withRemedy("belt service inspect " + spec.name());
+        }
+        manager.services().requireSupport(spec);
+        ClaimPlan.checkRollback(manager, spec);
+        for (FileKind kind : FileKind.values()) {
+            for (String name : FileVersions.names(spec, kind).toList()) {
+                if (live.file(kind, name).isEmpty()) {
+                    throw cannotRestore(
+                                    "%s %s of service %s was removed"
+                                            .formatted(kind, name, spec.name()))
+                            .withRemedy("belt " + kind + " create " + name + " FILE");
+                }
+            }
+        }
+    }
+
+    private void requireNetworks(StackSpec wanted) {
+        for (ServiceSpec spec : wanted.services().values()) {
+            for (NetworkAttachmentConfig attachment : spec.task().networks()) {
+                String name = attachment.target();
+                if (live.network(name).isEmpty()
+                        && !wanted.networks().containsKey(name)
+                        && !NetworkAttachmentConfig.ON_EVERY_NODE.contains(name)) {
+                    throw cannotRestore(
+                                    "network %s of service %s was removed"
+                                            .formatted(name, spec.name()))
+                            .withRemedy("belt network create " + name);
+                }
+            }
+        }
+    }
+
+    private void requireImages(StackPlan plan) {
+        List<String> images =
+                plan.steps().stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .flatMap(spec -> spec.container().images())
+                        .filter(image ->
+                                ImageName.pinned(image) && ClusterImage.find(image).isPresent())
+                        .toList();
+        if (images.isEmpty()) {
+            return;
+        }
+        var stored = manager.images().list();
+        for (String image : images) {
+            if (stored.stream().noneMatch(each -> image.endsWith("@" + each.digest()))) {
+                throw cannotRestore("no node has the image " + image).withRemedy("belt image ls");
+            }
+        }
+    }
+
+    private Stream<StackStep> replacedFiles(ServiceSpec spec) {
+        return Stream.of(FileKind.values())
+                .flatMap(kind ->
+                        FileVersions.references(spec, kind)
+                                .filter(reference ->
+                                        live.files(kind)
+                                                .noneMatch(
+                                                        file -> file.id().equals(reference.id())))
+                                .map(reference ->
+                                        new StackStep.Keep(
+                                                kind.toString(),
+                                                reference.name(),
+                                                "was removed and created again: its content may differ")));
+    }
+
+    private BeltException cannotRestore(String reason) {
+        return new BeltException.Refused(
+                StackProblem.CANNOT_RESTORE,
+                "cannot restore the previous release of stack " + stack + ": " + reason);
+    }
+
+    private BeltException noRelease() {
+        if (live.of(stack).isEmpty()) {
+            return StackNames.unknown(manager, stack);
+        }
+        var problem =
+                new BeltException.Refused(
+                        StackProblem.NO_RELEASE, "stack " + stack + " has no earlier release");
+        return manager.resources().supports(StackReleases.KIND)
+                ? problem.withDetail(
+                                "belt keeps the %d releases before the current one; deploy an older version from its files"
+                                        .formatted(StackReleases.MAX_RELEASES))
+                        .withRemedy("belt stack deploy -c FILE " + stack)
+                : problem.withDetail(
+                                "a manager's beltd is too old to store releases; deployments after the upgrade can be rolled back")
+                        .withRemedy("belt upgrade");
+    }
+}
