@@ -75,14 +75,15 @@ final class Training {
                     List.of("why", "web"),
                     List.of("why", "web.1"),
                     List.of("why", "node1"),
-                    List.of("stack", "deploy", "--plan", "--resolve-image", "never", "demo"));
+                    List.of("stack", "deploy", "--plan", "--resolve-image", "never", "demo"),
+                    List.of("stack", "deploy", "--detach", "demo"));
 
     private static final String COMPOSE =
             """
             services:
               web:
-                build: {context: ., dockerfile_inline: FROM scratch}
-                ports: ["8080:80"]
+                build: {context: ., dockerfile_inline: "FROM scratch\\nCOPY . ."}
+                ports: ["8081:80"]
                 environment: {NAME: web}
                 deploy: {replicas: 2, update_config: {order: start-first}}
             """;
@@ -173,7 +174,10 @@ final class Training {
 
     /// Runs a command and interrupts it, as Ctrl-C would, where it waits for a machine that never answers.
     private static void limited(List<String> words, Io io, Duration limit) {
-        var runner = Thread.ofPlatform().start(() -> Belt.run(words.toArray(String[]::new), io));
+        var runner =
+                Thread.ofPlatform()
+                        .daemon()
+                        .start(() -> Belt.run(words.toArray(String[]::new), io));
         try {
             if (!runner.join(limit)) {
                 runner.interrupt();

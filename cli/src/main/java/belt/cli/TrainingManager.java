@@ -11,6 +11,7 @@ import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.CurrentKeyManager;
 import belt.pki.tls.TlsContexts;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLServerSocket;
@@ -36,14 +38,25 @@ final class TrainingManager implements AutoCloseable {
              "Endpoint":{"Ports":[{"Protocol":"tcp","TargetPort":80,"PublishedPort":8080,"PublishMode":"ingress"}]}}
             """;
 
+    private static final String STACK_SERVICE =
+            """
+            {"ID":"d","CreatedAt":"2026-01-01T00:00:00Z","UpdatedAt":"2026-01-01T00:00:00Z","Spec":{"Name":"demo_web",
+             "Labels":{"com.docker.stack.namespace":"demo"},"Mode":{"Replicated":{"Replicas":1}},"TaskTemplate":{"ContainerSpec":{"Image":"hello"}}}}
+            """;
+
+    private static final String BUILT =
+            "{\"Output\":\"#1 [1/1] COPY . .\\n\"}\n{\"Digest\":\"sha256:"
+                    + "0".repeat(64)
+                    + "\"}\n";
+
     /// The content of those lists that have any. Single things are never compared.
     private static final Map<String, String> CONTENTS =
             Map.of(
-                    "services", SERVICE,
+                    "services", SERVICE + "," + STACK_SERVICE,
                     "nodes",
                             twice(
                                     """
-                                    {"ID":"n#","Spec":{"Labels":{},"Role":"manager","Availability":"active"},"Description":{"Hostname":"node#"},
+                                    {"ID":"n#","Spec":{"Labels":{},"Role":"manager","Availability":"active"},"Description":{"Hostname":"node#","BeltImages":true},
                                      "Status":{"State":"ready","Addr":"127.0.0.1"},"ManagerStatus":{"Reachability":"reachable"}}
                                     """),
                     "tasks",
@@ -103,24 +116,52 @@ final class TrainingManager implements AutoCloseable {
         try (socket) {
             var lines =
                     new BufferedReader(
-                            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+                            new InputStreamReader(
+                                    socket.getInputStream(), StandardCharsets.ISO_8859_1));
             for (String request = lines.readLine(); request != null; request = lines.readLine()) {
-                for (String header = request; header != null && !header.isEmpty(); ) {
-                    header = lines.readLine();
-                }
+                long length = readHeaders(lines);
                 asked = true;
                 String body = answer(request);
                 socket.getOutputStream()
                         .write(
                                 ("HTTP/1.1 200 OK\r\nSwarm: active/manager\r\nContent-Length: "
                                                 + body.length()
-                                                + "\r\n\r\n"
-                                                + body)
+                                                + "\r\n\r\n")
                                         .getBytes(StandardCharsets.UTF_8));
+                skipBody(lines, length); // an upload waits for the head
+                socket.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             // the command has ended
         }
+    }
+
+    /// @return the length of the body; negative if it is chunked
+    private static long readHeaders(BufferedReader in) throws IOException {
+        long length = 0;
+        boolean chunked = false;
+        for (String header = in.readLine();
+                header != null && !header.isEmpty();
+                header = in.readLine()) {
+            chunked |= header.endsWith("chunked");
+            if (header.startsWith("Content-Length:")) {
+                length = Long.parseLong(header.replaceAll("\\D", ""));
+            }
+        }
+        return chunked ? -1 : length;
+    }
+
+    private static void skipBody(BufferedReader in, long declared) throws IOException {
+        boolean chunked = declared < 0;
+        long length = declared;
+        do {
+            if (chunked) {
+                length = Long.parseLong(Objects.requireNonNullElse(in.readLine(), "0"), 16);
+            }
+            if (in.skip(length) < length || (chunked && in.readLine() == null)) {
+                throw new EOFException();
+            }
+        } while (chunked && length > 0);
     }
 
     private static String twice(String json) {
@@ -131,6 +172,15 @@ final class TrainingManager implements AutoCloseable {
         Matcher list = LISTS.matcher(request);
         if (list.matches()) {
             return "[" + CONTENTS.getOrDefault(list.group(1), "") + "]";
+        }
+        if (request.matches("GET \\S*/images/builder .*")) {
+            return "{\"Engine\":\"28.0\",\"Buildx\":\"0.20\"}";
+        }
+        if (request.startsWith("POST /belt/v1/images/")) {
+            return BUILT;
+        }
+        if (request.matches("GET \\S*/services/(demo_web|d)[ ?].*")) {
+            return STACK_SERVICE;
         }
         return request.matches("GET \\S*/services/(web|s) .*") ? SERVICE : "{}";
     }

@@ -59,9 +59,12 @@ public final class DockerEngine implements AutoCloseable {
         return api.socket();
     }
 
-    /// The engine's version, such as `28.5.2`.
+    /// The engine's version, such as `28.5.2`. A ping tells it faster than `/version`, which runs several programs.
     public String version() throws InterruptedException {
-        return api.within(brief, () -> api.get("/version").path("Version").asText());
+        String server = api.within(brief, api::server);
+        return server.startsWith("Docker/")
+                ? server.replaceAll("^Docker/| .*", "")
+                : facts().description().version();
     }
 
     /// Its networks.

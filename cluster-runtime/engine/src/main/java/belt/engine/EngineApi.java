@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -37,6 +38,13 @@ final class EngineApi implements AutoCloseable {
                 new ApacheDockerHttpClient.Builder()
                         .dockerHost(URI.create("unix://" + socket))
                         .build();
+    }
+
+    /// The `Server` header of a ping; empty if there is none.
+    String server() throws InterruptedException {
+        try (Response response = open("GET", "/_ping", null, Map.of())) {
+            return Objects.requireNonNullElse(response.getHeader("Server"), "");
+        }
     }
 
     Path socket() {

@@ -1,5 +1,6 @@
 package belt.agent.image;
 
+import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.engine.DockerEngine;
@@ -26,10 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs this node's builds and owns their directory, which has the context cache and a {@link BuildDirectory} for each running build.
 /// Thread-safe; the monitor guards the cleanup after a restart.
 final class ImageBuilder {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageBuilder.class);
     private static final long MAX_CACHE_BYTES = 2L << 30;
 
     /// The cache takes at most one twentieth of its disk.
@@ -109,12 +113,26 @@ final class ImageBuilder {
             // The collector recognizes a name of this form if a crash leaves it behind.
             String tag = new ClusterImage("belt/build", Sha256.ofText(RandomId.next()), "").name();
             buildx.build(request, directory, pull, tag, output);
-            String digest = store.adopt(engine.findImage(tag).orElse(tag));
-            engine.images().tag(tag, ImageLoader.localName(digest));
-            engine.images().untag(tag);
+            String id = engine.findImage(tag).orElse(tag);
+            String digest = store.adopt(id);
+            // With the containerd store, the ids differ and adopting has added this name.
+            if (digest.equals(id)) {
+                engine.images().tag(tag, ImageLoader.localName(digest));
+            }
+            Thread.ofVirtual().name("build-untag").start(() -> untag(tag));
             return digest;
         } finally {
             cache.trim(Math.min(MAX_CACHE_BYTES, root.toFile().getTotalSpace() / DISK_SHARE));
+        }
+    }
+
+    private void untag(String tag) {
+        try {
+            engine.images().untag(tag);
+        } catch (BeltException e) {
+            LOG.debug("the temporary name {} stays: {}", tag, e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -42,6 +42,9 @@ public final class NodeImages {
     private final KeyedLocks loads = new KeyedLocks();
     private volatile @Nullable Member member;
 
+    /// The engine's data directory, which is slow to ask for. Reset when reading from it fails.
+    private volatile @Nullable Path engineRoot;
+
     /// The digests of layers by their names in the engine's archives: most layers of a build are those of the last one.
     private volatile Map<String, String> savedLayers = Map.of();
 
@@ -247,7 +250,9 @@ public final class NodeImages {
             return id;
         }
         try {
-            Path root = engine.images().folder();
+            Path known = engineRoot;
+            Path root = known == null ? engine.images().folder() : known;
+            engineRoot = root;
             Optional<ContainerdLayers> containerd = ContainerdLayers.find(root, id);
             if (containerd.isPresent()) {
                 String digest = store.add(containerd.get().copy(id, store.blobs())).digest();
@@ -257,6 +262,7 @@ public final class NodeImages {
             new EngineLayers(root).copy(id, store.blobs());
             return store.add(id).summary().digest();
         } catch (IOException e) {
+            engineRoot = null;
             LOG.info("image {} is read through the engine's API: {}", id, e.toString());
         }
         try {

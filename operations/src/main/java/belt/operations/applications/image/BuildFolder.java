@@ -18,11 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /// The files of a build context, with their digests. It never includes a build secret, or belt's own directory with the cluster's keys.
 final class BuildFolder {
     private static final String OWN_FOLDER = ".belt";
+    private static final int PIECE_BYTES = 1024;
 
     /// What determines the content, so that services with the same context read it once.
     ///
@@ -35,7 +38,7 @@ final class BuildFolder {
     private final Set<Path> secrets;
     private final List<ContextEntry> entries = new ArrayList<>();
     private final List<Path> omittedSecrets = new ArrayList<>();
-    private final byte[] buffer = new byte[64 << 10];
+    private final byte[] buffer = new byte[1 << 20];
     private final String digest;
 
     /// Reads all files.
@@ -140,8 +143,7 @@ final class BuildFolder {
             long size = 0;
             try (InputStream in = Files.newInputStream(path)) {
                 for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                    own.update(buffer, 0, count);
-                    whole.update(buffer, 0, count);
+                    update(own, whole, count);
                     size += count;
                 }
             }
@@ -153,6 +155,21 @@ final class BuildFolder {
                             modified,
                             size,
                             HexFormat.of().formatHex(own.digest())));
+        }
+    }
+
+    /// Large files are hashed on two processors.
+    private void update(MessageDigest own, MessageDigest whole, int count) {
+        Executor executor = count == buffer.length ? Thread::startVirtualThread : Runnable::run;
+        var other = CompletableFuture.runAsync(() -> hash(own, count), executor);
+        hash(whole, count);
+        other.join();
+    }
+
+    /// Small pieces make the JVM compile the digest with the processor's SHA instructions early.
+    private void hash(MessageDigest digest, int count) {
+        for (int start = 0; start < count; start += PIECE_BYTES) {
+            digest.update(buffer, start, Math.min(PIECE_BYTES, count - start));
         }
     }
 
