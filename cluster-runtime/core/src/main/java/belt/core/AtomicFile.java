@@ -7,6 +7,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -91,7 +92,11 @@ public record AtomicFile(Path file, String mode, Path beside, boolean adopted, b
                     beside,
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
         }
-        return FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        return FileChannel.open(
+                beside,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS);
     }
 
     private void finish(FileChannel channel) throws IOException {

@@ -17,14 +17,19 @@ public final class DatabaseFiles {
                     ".minio.sys",
                     "appendonly.aof.manifest");
 
+    private static final String JOURNAL = "([-.](wal|shm|journal))";
     private static final Pattern FILE =
-            Pattern.compile(
-                    "(?is).*\\.(db3?|sqlite3?|duckdb|rdb|aof|mdb|bolt)([-.](wal|shm|journal))?");
+            Pattern.compile("(?is).*\\.(db3?|sqlite3?|duckdb|rdb|aof|mdb|bolt)" + JOURNAL + "?");
 
     private DatabaseFiles() {}
 
     /// Whether this names a single-file database or its journal.
     public static boolean isDatabase(String name) {
         return FILE.matcher(name).matches();
+    }
+
+    /// The database to which a journal belongs; any other name is returned unchanged.
+    public static String mainFile(String name) {
+        return name.replaceFirst("(?i)" + JOURNAL + "$", "");
     }
 }

@@ -15,8 +15,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.security.DigestInputStream;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -79,11 +81,65 @@ record ConfinedTree(Path root) {
                 });
     }
 
-    void moveOut(String path, Path to) throws IOException {
+    /// Moves an entry within the tree. The directory of the destination must exist.
+    void move(String from, String to) throws IOException {
+        at(
+                from,
+                (source, name) ->
+                        at(
+                                to,
+                                (target, newName) -> {
+                                    source.move(name, target, newName);
+                                    return true;
+                                }));
+    }
+
+    /// Creates the missing directories above a path.
+    void createParents(String path, Staging staging) throws IOException {
+        for (String parent : parents(path)) {
+            if (find(parent).isEmpty()) {
+                moveIn(staging.emptyDirectory(), parent);
+            }
+        }
+    }
+
+    /// The names in a directory; none if the path is anything else.
+    List<String> list(String path) throws IOException {
+        if (find(path).filter(PosixFileAttributes::isDirectory).isEmpty()) {
+            return List.of();
+        }
+        return at(
+                path,
+                (parent, name) -> {
+                    var names = new ArrayList<String>();
+                    try (DirectoryStream<Path> children =
+                            parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+                        children.forEach(child -> names.add(String.valueOf(child.getFileName())));
+                    }
+                    return names;
+                });
+    }
+
+    void deleteRecursively(String path) throws IOException {
+        for (String name : list(path)) {
+            deleteRecursively(path + "/" + name);
+        }
+        delete(path);
+    }
+
+    boolean hasOwnerOf(TreeEntry entry) throws IOException {
+        return Files.readAttributes(
+                        root.resolve(entry.path()), "unix:uid,gid", LinkOption.NOFOLLOW_LINKS)
+                .equals(Map.of("uid", entry.uid(), "gid", entry.gid()));
+    }
+
+    void copyOwner(Path from, String path) throws IOException {
+        PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
         at(
                 path,
                 (parent, name) -> {
-                    parent.move(name, parent, to.toAbsolutePath());
+                    view(parent, name).setOwner(wanted.owner());
+                    view(parent, name).setGroup(wanted.group());
                     return true;
                 });
     }

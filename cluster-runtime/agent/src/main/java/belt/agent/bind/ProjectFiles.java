@@ -82,7 +82,11 @@ public final class ProjectFiles {
             Optional<ProjectMount> files = find(spec, mount);
             if (files.isPresent() && mount.isNamedVolume()) {
                 try {
-                    fill(mount, files.get(), service);
+                    Path data = fill(mount, files.get(), service);
+                    if (!supportsSubpaths()) {
+                        // The engine resolves a bind only now, and the volume may have changed.
+                        bindSource(mount, data);
+                    }
                 } catch (IOException | InvalidPathException e) {
                     throw failure(mount, e);
                 }
@@ -135,10 +139,7 @@ public final class ProjectFiles {
 
     /// For engines before 26. The volume itself is mounted too, because moves, backups and pruning ask the engine which containers use it.
     static List<Mount> asBind(Mount mount, Path data) throws IOException {
-        Path source = data.resolve(subpath(mount)).toRealPath();
-        if (!source.startsWith(data.toRealPath())) {
-            throw new IOException(subpath(mount) + " is a link out of the volume");
-        }
+        Path source = bindSource(mount, data);
         return List.of(
                 Mount.of("bind", source.toString(), mount.target(), mount.readOnly()),
                 Mount.of("tmpfs", "", HIDDEN, false)
@@ -148,6 +149,16 @@ public final class ProjectFiles {
                         mount.source(),
                         HIDDEN + "/" + mount.source() + (mount.readOnly() ? ".ro" : ".rw"),
                         mount.readOnly()));
+    }
+
+    private static Path bindSource(Mount mount, Path data) throws IOException {
+        Path source = data.toRealPath().resolve(subpath(mount));
+        if (!source.equals(source.toRealPath())) {
+            throw new IOException(
+                    subpath(mount)
+                            + " leads through a link, which needs Docker Engine 26 or later");
+        }
+        return source;
     }
 
     private Path unpack(String image) throws IOException, InterruptedException {

@@ -24,6 +24,9 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     private static final RecordCodec<Shipped> CODEC = RecordCodec.of(Shipped.class);
     private static final int MAX_SERVICES = 200;
 
+    /// Without a record, every existing file counts as written by a container.
+    private static final Shipped UNKNOWN = new Shipped("", List.of(), List.of(), List.of());
+
     /// @param image the version that was applied last; empty during an update
     /// @param pending the entries of an update that has not finished
     /// @param services the version with which each service last started, the most recent last
@@ -75,11 +78,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             staging.sync();
             NavigableMap<String, TreeEntry> before = applied(last);
             save(new Shipped("", List.copyOf(before.values()), staging.entries(), last.services()));
-            new TreeUpdate(
-                            new ConfinedTree(data),
-                            staging,
-                            data.resolve("replaced").resolve(clock.instant().toString()))
-                    .apply(before);
+            new TreeUpdate(new ConfinedTree(data), staging, clock.instant()).apply(before);
             staging.sync();
             return staging.entries();
         }
@@ -108,11 +107,9 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     /// Creates a directory for a nested bind unless the path exists.
     void createIfMissing(String subpath) throws IOException {
         var tree = new ConfinedTree(data);
-        for (String path : ConfinedTree.parents(subpath + "/")) {
-            if (tree.find(path).isEmpty()) {
-                try (Staging staging = staging()) {
-                    tree.moveIn(staging.emptyDirectory(), path);
-                }
+        if (tree.find(subpath).isEmpty()) {
+            try (Staging staging = staging()) {
+                tree.createParents(subpath + "/", staging);
             }
         }
     }
@@ -132,11 +129,13 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     }
 
     private Shipped load() throws IOException {
+        if (!Files.isRegularFile(data.resolve("shipped"), LinkOption.NOFOLLOW_LINKS)) {
+            return UNKNOWN;
+        }
         try {
             return CODEC.decode(Files.readAllBytes(data.resolve("shipped")));
         } catch (NoSuchFileException | MalformedException _) {
-            // every existing file then counts as written by a container
-            return new Shipped("", List.of(), List.of(), List.of());
+            return UNKNOWN;
         }
     }
 

@@ -2,14 +2,18 @@ package belt.agent.bind;
 
 import belt.model.DatabaseFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,8 +21,14 @@ import org.slf4j.LoggerFactory;
 
 /// Applies the changes between two versions of a project's files to a tree that containers may also have changed. It can be repeated.
 ///
-/// @param replaced receives the entries that both the project and a container have changed
-record TreeUpdate(ConfinedTree tree, Staging staging, Path replaced) {
+/// @param now names the directories that receive replaced and removed entries
+record TreeUpdate(ConfinedTree tree, Staging staging, Instant now) {
+    private static final String REPLACED = "replaced";
+    private static final String REMOVED = "removed";
+
+    /// A file may be missing only because this checkout never had it, like uploads that Git ignores.
+    private static final Duration KEEP_REMOVED = Duration.ofDays(30);
+
     private static final Logger LOG = LoggerFactory.getLogger(TreeUpdate.class);
 
     static NavigableMap<String, TreeEntry> byPath(List<TreeEntry> entries) {
@@ -28,17 +38,24 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Path replaced) {
     }
 
     void apply(NavigableMap<String, TreeEntry> before) throws IOException {
+        expireRemoved();
         Map<String, TreeEntry> after = byPath(staging.entries());
         for (TreeEntry old : before.descendingMap().values()) {
             if (!after.containsKey(old.path())
-                    && !isDatabase(old.path())
+                    && !DatabaseFiles.isDatabase(old.path())
+                    && !isInDatabase(old.path())
                     && tree.content(old.path()).equals(old.content())) {
-                tree.delete(old.path());
+                if (old.isDirectory()) {
+                    tree.delete(old.path());
+                } else {
+                    setAside(old.path(), REMOVED);
+                }
             }
         }
         var changed = new HashSet<String>();
         for (TreeEntry entry : after.values()) {
-            if (!entry.equals(before.get(entry.path())) && !isDatabase(entry.path())) {
+            TreeEntry old = before.get(entry.path());
+            if (!entry.equals(old) && !isDatabase(entry, old) && !isInDatabase(entry.path())) {
                 changed.add(entry.path());
                 changed.addAll(ConfinedTree.parents(entry.path()));
             }
@@ -55,7 +72,10 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Path replaced) {
         Path staged = staging.file(path);
         String current = tree.content(path);
         if (entry.isDirectory() && current.equals(TreeEntry.DIRECTORY)) {
-            if (old != null && old.mode() != entry.mode()) {
+            if (old == null && isPlaceholder(path)) {
+                tree.copyOwner(staged, path);
+                tree.copyPermissions(staged, path);
+            } else if (old != null && old.mode() != entry.mode()) {
                 tree.copyPermissions(staged, path);
             }
             return;
@@ -72,16 +92,14 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Path replaced) {
         if (present != null) {
             if (!entry.isLink()
                     && old != null
-                    && old.uid() == entry.uid()
-                    && old.gid() == entry.gid()) {
+                    && ((old.uid() == entry.uid() && old.gid() == entry.gid())
+                            || !tree.hasOwnerOf(old))) {
                 // an edit keeps the owner that the container has set
                 Files.setOwner(staged, present.owner());
                 Files.setAttribute(staged, "posix:group", present.group());
             }
             if (!untouched || present.isDirectory() || entry.isDirectory()) {
-                Path copy = replaced.resolve(path);
-                Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-                tree.moveOut(path, copy);
+                Path copy = tree.root().resolve(setAside(path, REPLACED));
                 LOG.warn(
                         "the project replaces a file that a container has changed; its previous content is in {}",
                         copy);
@@ -90,10 +108,47 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Path replaced) {
         tree.moveIn(staged, path);
     }
 
-    private boolean isDatabase(String path) throws IOException {
-        if (DatabaseFiles.isDatabase(path)) {
+    /// Whether a directory looks like one that was created for a nested bind before its files arrived.
+    private boolean isPlaceholder(String path) throws IOException {
+        return tree.list(path).isEmpty()
+                && tree.find(path)
+                        .map(PosixFileAttributes::owner)
+                        .equals(Optional.of(Files.getOwner(tree.root())));
+    }
+
+    private String setAside(String path, String directory) throws IOException {
+        String copy = directory + "/" + now + "/" + path;
+        tree.createParents(copy, staging);
+        tree.move(path, copy);
+        return copy;
+    }
+
+    private void expireRemoved() throws IOException {
+        String oldest = now.minus(KEEP_REMOVED).toString();
+        for (String time : tree.list(REMOVED)) {
+            if (time.compareTo(oldest) < 0) {
+                tree.deleteRecursively(REMOVED + "/" + time);
+            }
+        }
+    }
+
+    /// Whether an entry belongs to a single-file database in the volume. DNS zones have the same suffix, but are text.
+    private boolean isDatabase(TreeEntry entry, @Nullable TreeEntry old) throws IOException {
+        if (entry.isDirectory()
+                || !DatabaseFiles.isDatabase(entry.path())
+                || tree.find(DatabaseFiles.mainFile(entry.path())).isEmpty()) {
+            return false;
+        }
+        if (old == null || entry.isLink() || !tree.content(entry.path()).equals(old.content())) {
             return true;
         }
+        try (InputStream in = Files.newInputStream(staging.file(entry.path()))) {
+            String head = new String(in.readNBytes(4096), StandardCharsets.ISO_8859_1);
+            return head.isEmpty() || head.indexOf(0) >= 0;
+        }
+    }
+
+    private boolean isInDatabase(String path) throws IOException {
         for (String parent : ConfinedTree.parents(path)) {
             for (String marker : DatabaseFiles.MARKERS) {
                 if (tree.find(parent + "/" + marker).isPresent()) {

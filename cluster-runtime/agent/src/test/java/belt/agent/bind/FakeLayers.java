@@ -45,7 +45,7 @@ final class FakeLayers implements Layers {
                             0750,
                             content.length,
                             Instant.EPOCH,
-                            parts[parts.length - 1],
+                            type == TarEntry.Type.SYMBOLIC_LINK ? parts[1] : "",
                             uid,
                             gid),
                     new ByteArrayInputStream(content));

@@ -2,16 +2,20 @@ package belt.agent.bind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.model.Mount;
 import belt.model.ProjectMount;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,5 +128,82 @@ class ProjectVolumeTest {
         start("web", layers.add("", "/dir", "/dir/a=1"), false);
         assertThat(content.resolve("dir/a")).hasContent("1");
         assertThat(outside).isEmptyDirectory();
+    }
+
+    @Test
+    void neverMovesAReplacedFileThroughALink() throws Exception {
+        Path outside = Files.createDirectory(folder.resolve("outside"));
+        start("web", layers.add("", "/a=1"), false);
+        Files.writeString(content.resolve("a"), "written");
+        Files.createSymbolicLink(data.resolve("replaced"), outside);
+
+        assertThatThrownBy(() -> start("web", layers.add("", "/a=2"), false))
+                .isInstanceOf(IOException.class);
+        assertThat(outside).isEmptyDirectory();
+        assertThat(content.resolve("a")).hasContent("written");
+    }
+
+    @Test
+    void olderEnginesDoNotBindALink() throws Exception {
+        start("web", layers.add("", "/dir", "/link>dir"), false);
+        Mount mount =
+                Mount.of("volume", "v", "/a", false)
+                        .withVolume(
+                                new Mount.VolumeOptions(
+                                        true, Map.of(), "", Map.of(), "content/link"));
+
+        assertThatThrownBy(() -> ProjectFiles.asBind(mount, data))
+                .hasMessageContaining("content/link leads through a link");
+    }
+
+    @Test
+    void keepsFilesThatACheckoutLacksForAMonth() throws Exception {
+        start("web", layers.add("", "/uploads", "/uploads/photo=1"), false);
+        start("web", layers.add("", "/a=1"), false);
+        start("web", layers.add("", "/a=2"), false);
+        assertThat(content.resolve("uploads")).doesNotExist();
+        assertThat(data.resolve("removed/" + Instant.EPOCH + "/content/uploads/photo"))
+                .hasContent("1");
+
+        new ProjectVolume(
+                        data, layers, InstantSource.fixed(Instant.EPOCH.plus(Duration.ofDays(31))))
+                .provide(new ProjectMount("v", layers.add("", "/a=3"), false), "web");
+        assertThat(data.resolve("removed")).isEmptyDirectory();
+    }
+
+    @Test
+    void shipsNewDatabasesAndZoneFiles() throws Exception {
+        start("web", layers.add("", "/zone.db=1", "/open.db=a\0"), false);
+        start(
+                "web",
+                layers.add("", "/zone.db=2", "/open.db=b\0", "/new.db=c\0", "/new.db-wal=d"),
+                false);
+
+        assertThat(content.resolve("zone.db")).hasContent("2");
+        assertThat(content.resolve("open.db")).hasContent("a\0");
+        assertThat(content.resolve("new.db")).exists();
+        assertThat(content.resolve("new.db-wal")).exists();
+    }
+
+    @Test
+    void aNewNestedBindGetsItsMode() throws Exception {
+        start("web", layers.add(""), false);
+        new ProjectVolume(data, layers, Clock.systemUTC()).createIfMissing("content/cache");
+        start("web", layers.add("", "/cache"), false);
+
+        assertThat(Files.getAttribute(content.resolve("cache"), "unix:mode")).isEqualTo(040750);
+    }
+
+    @Test
+    void anotherCheckoutKeepsTheOwnerThatAContainerHasSet() throws Exception {
+        assumeTrue(Files.getAttribute(data, "unix:uid").equals(0), "needs root");
+        start("web", layers.add("", "/a=1", "/b=1"), false);
+        Files.setAttribute(content.resolve("a"), "unix:uid", 33);
+        layers = new FakeLayers(1001, 1001);
+        layers.add(""); // takes the name of the first version
+        start("web", layers.add("", "/a=1", "/b=1"), false);
+
+        assertThat(Files.getAttribute(content.resolve("a"), "unix:uid")).isEqualTo(33);
+        assertThat(Files.getAttribute(content.resolve("b"), "unix:uid")).isEqualTo(1001);
     }
 }
