@@ -18,6 +18,7 @@ import belt.cli.command.cluster.ClusterCommands;
 import belt.cli.command.compat.dockermachine.DockerMachineCommands;
 import belt.cli.command.compat.gateway.GatewayCommands;
 import belt.cli.command.compat.migrate.ImportCommands;
+import belt.cli.command.compose.ComposeCommands;
 import belt.cli.command.dashboard.DashboardCommands;
 import belt.cli.command.history.HistoryCommands;
 import belt.cli.command.image.ImageCommands;
@@ -175,6 +176,7 @@ public final class Belt {
                         new TuneCommands(),
                         new ServiceCommands(),
                         new GatewayCommands(),
+                        new ComposeCommands(),
                         new StackCommands(),
                         new ResourceCommands(),
                         new VolumeCommands(),

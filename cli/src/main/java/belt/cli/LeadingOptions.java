@@ -4,6 +4,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Options between the two words of a command: `belt node -c prod ls`, and Docker Machine's own, which always stood in front of
@@ -21,6 +22,24 @@ final class LeadingOptions {
                     "--github-api-token",
                     "--bugsnag-api-token");
 
+    /// Compose's options and their long names: after the subcommand, `-f` and `-p` can have other meanings.
+    private static final Map<String, String> COMPOSE =
+            Map.of(
+                    "-f",
+                    "--file",
+                    "--file",
+                    "--file",
+                    "-p",
+                    "--project-name",
+                    "--project-name",
+                    "--project-name",
+                    "--profile",
+                    "--profile",
+                    "--env-file",
+                    "--env-file",
+                    "--project-directory",
+                    "--project-directory");
+
     private LeadingOptions() {}
 
     /// @param words the words from the first that is no option of belt's
@@ -31,16 +50,23 @@ final class LeadingOptions {
                 || !tree.isGroup(words.getFirst())) {
             return words;
         }
+        Map<String, String> longNames = words.getFirst().equals("compose") ? COMPOSE : Map.of();
+        var spelled = new ArrayList<>(words);
         int end = 1;
         while (end < words.size() && words.get(end).startsWith("-")) {
-            boolean value = WITH_VALUE.contains(words.get(end)) || takesNext(words.get(end));
-            end += value ? 2 : 1;
+            String word = words.get(end);
+            String name = word.split("=", 2)[0];
+            spelled.set(end, longNames.getOrDefault(name, name) + word.substring(name.length()));
+            end +=
+                    longNames.containsKey(word) || WITH_VALUE.contains(word) || takesNext(word)
+                            ? 2
+                            : 1;
         }
         if (end >= words.size()) {
             return words;
         }
         var moved = new ArrayList<String>(List.of(words.getFirst(), words.get(end)));
-        moved.addAll(words.subList(1, end));
+        moved.addAll(spelled.subList(1, end));
         moved.addAll(words.subList(end + 1, words.size()));
         return moved;
     }

@@ -8,6 +8,7 @@ import belt.client.link.TcpTunnel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The cluster's tasks.
 public final class TaskClient {
@@ -65,5 +66,11 @@ public final class TaskClient {
 
     private static String portPath(String task, int port) {
         return "/belt/v1/tasks/" + word(task) + "/ports/" + port;
+    }
+
+    /// The container of a task that runs on this client's node.
+    public Optional<ContainerDetails> findContainer(TaskSummary task) {
+        return api.find("/containers/" + word(task.containerId()) + "/json")
+                .map(ContainerDetails::of);
     }
 }

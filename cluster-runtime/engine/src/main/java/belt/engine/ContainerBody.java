@@ -7,6 +7,7 @@ import belt.model.Healthcheck;
 import belt.model.HostAccess;
 import belt.model.LogDriver;
 import belt.model.Mount;
+import belt.model.TaskOption;
 import belt.model.image.ClusterImage;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -46,6 +47,7 @@ final class ContainerBody {
         putTexts(body, "Cmd", spec.args());
         putTrue(body, "Tty", spec.tty());
         putTrue(body, "OpenStdin", spec.openStdin());
+        putTrue(body, "StdinOnce", spec.openStdin() && TaskOption.CLIENT_START.isSet(spec));
         Duration grace = spec.stopGracePeriod();
         if (grace != null) {
             body.put("StopTimeout", DockerEngine.wholeSeconds(grace));

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The components of {@link ContainerSpec} that older daemons would skip when they decode it. Each is a feature that
@@ -27,15 +28,24 @@ public final class ContainerFeatures {
 
     /// The features of this version.
     public List<String> supported() {
-        return components.stream().map(ContainerFeatures::name).toList();
+        return withOptions(
+                components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
     }
 
     /// The features that a manager needs to store this spec, and a node needs to run it.
     public List<String> requiredBy(ContainerSpec spec) {
-        return components.stream()
-                .filter(component ->
-                        !Objects.equals(value(component, spec), value(component, unset)))
-                .map(ContainerFeatures::name)
+        return withOptions(
+                components.stream()
+                        .filter(component ->
+                                !Objects.equals(value(component, spec), value(component, unset))),
+                TaskOption.words(spec).stream());
+    }
+
+    private static List<String> withOptions(
+            Stream<RecordComponent> components, Stream<String> options) {
+        return Stream.concat(
+                        components.map(ContainerFeatures::name),
+                        options.map(option -> "container." + option))
                 .toList();
     }
 

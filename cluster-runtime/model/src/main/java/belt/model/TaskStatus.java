@@ -32,4 +32,10 @@ public record TaskStatus(
     public TaskStatus withError(String other) {
         return new TaskStatus(state, at, message, other, container, ports);
     }
+
+    /// Whether the process ended by itself, as opposed to being stopped, lost or never started.
+    public boolean exited() {
+        return state == TaskState.COMPLETE
+                || (state == TaskState.FAILED && container != null && container.exitCode() > 0);
+    }
 }

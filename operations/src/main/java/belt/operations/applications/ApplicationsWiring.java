@@ -7,6 +7,7 @@ import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
+import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.stack.Images;
@@ -77,5 +78,10 @@ public final class ApplicationsWiring {
 
     public MonitorRules monitorRules() {
         return new MonitorRules(new MachinesWiring(context).keptRules());
+    }
+
+    public DeployedProject project(String name) {
+        return new DeployedProject(
+                name, access.apis(), access.polling(), convergence(), context.out());
     }
 }

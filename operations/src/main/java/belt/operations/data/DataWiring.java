@@ -16,6 +16,7 @@ import belt.operations.data.volume.LegacyRestore;
 import belt.operations.data.volume.MoveNode;
 import belt.operations.data.volume.RetainedCopies;
 import belt.operations.data.volume.ServiceRestart;
+import belt.operations.data.volume.VolumeDeletion;
 import belt.operations.data.volume.VolumeHandover;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.data.volume.VolumeRestore;
@@ -65,6 +66,10 @@ public final class DataWiring {
                 context.interrupts(),
                 group,
                 target);
+    }
+
+    public VolumeDeletion volumeDeletion() {
+        return new VolumeDeletion(access.apis(), access.polling());
     }
 
     public RetainedCopies retainedCopies() {

@@ -8,8 +8,11 @@ import belt.model.ServiceSpec;
 import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
@@ -43,11 +46,16 @@ public final class ComposePart {
     private final StackPlanner planner;
     private final Map<String, Secret> logins;
 
+    /// Whether the stack is named after its directory, which can change unintentionally.
+    private final boolean unnamed;
+
     private ComposePart(
             ClusterFile file,
             Optional<StackSpec> spec,
             StackPlanner planner,
-            Map<String, Secret> logins) {
+            Map<String, Secret> logins,
+            boolean unnamed) {
+        this.unnamed = unnamed;
         this.file = file;
         this.spec = spec;
         this.planner = planner;
@@ -61,19 +69,41 @@ public final class ComposePart {
     public static ComposePart of(
             Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
+        Optional<ProjectReader> project =
+                findProject(environment, file).map(files -> new ProjectReader(files, environment));
         Optional<StackSpec> spec =
-                file.compose().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(read(environment, out, file));
+                project.map(reader -> reader.read(List.of()))
+                        .or(() ->
+                                file.compose().isEmpty()
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                ComposeReader.read(
+                                                        file.compose(),
+                                                        environment.directory(),
+                                                        environment)))
+                        .map(compose -> convert(environment, out, file, compose));
         Map<String, Secret> logins =
                 registryAuth && spec.isPresent()
                         ? RegistryLogins.of(environment, spec.get())
                         : Map.of();
-        return new ComposePart(file, spec, new StackPlanner(out, new Images(out, logins)), logins);
+        return new ComposePart(
+                file,
+                spec,
+                new StackPlanner(out, new Images(out, logins)),
+                logins,
+                project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
-    private static StackSpec read(Environment environment, Reporter out, ClusterFile file) {
-        Compose compose = ComposeReader.read(file.compose(), environment.directory(), environment);
+    /// The files of the key `project`.
+    public static Optional<ComposeFiles> findProject(Environment environment, ClusterFile file) {
+        return file.project()
+                .map(directory ->
+                        ComposeFiles.require(
+                                ComposeFiles.Request.in(environment.path(directory)), environment));
+    }
+
+    private static StackSpec convert(
+            Environment environment, Reporter out, ClusterFile file, Compose compose) {
         compose.notices().forEach(out::warn);
         StackSpec spec =
                 ProjectConverter.convert(
@@ -228,6 +258,12 @@ public final class ComposePart {
         String name = spec.map(StackSpec::name).orElse("");
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
         if (spec.isPresent()) {
+            if (unnamed) {
+                if (!plans.isEmpty()) {
+                    throw FormerStack.conflict(name, plans.getFirst().stack());
+                }
+                FormerStack.requireNone(spec.get(), live);
+            }
             Set<String> removed = new HashSet<>();
             plans.forEach(plan -> removed.addAll(plan.removed()));
             // the ports of the cluster file's own services were compared when it was read

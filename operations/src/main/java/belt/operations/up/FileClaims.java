@@ -88,6 +88,7 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                         file.machines(),
                         labelled,
                         file.compose(),
+                        file.project(),
                         file.pool(),
                         file.rules()),
                 plan);

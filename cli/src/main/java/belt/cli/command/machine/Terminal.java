@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A terminal on a machine: the local one is put into raw mode for as long as it is open, by `stty`.
 public final class Terminal {
@@ -29,6 +30,12 @@ public final class Terminal {
 
     /// @param client one for this machine
     static int open(Call call, SshClient client, SshTarget target) throws InterruptedException {
+        return open(call, client, target, null);
+    }
+
+    /// @param command null for the login shell
+    public static int open(Call call, SshClient client, SshTarget target, @Nullable String command)
+            throws InterruptedException {
         if (!call.io().terminals().in()) {
             throw new BeltException.Refused(
                             CoreProblem.INTERRUPTED,
@@ -46,7 +53,8 @@ public final class Terminal {
                             number(size, 1, 80),
                             number(size, 0, 24));
             try (InputStream in = call.io().forRemoteProgram();
-                    RemoteTerminal terminal = session.terminal(screen, null, in, call.io().out())) {
+                    RemoteTerminal terminal =
+                            session.terminal(screen, command, in, call.io().out())) {
                 return terminal.await();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

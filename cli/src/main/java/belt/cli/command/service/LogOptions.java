@@ -10,14 +10,23 @@ import belt.client.LogClient;
 public final class LogOptions {
     private final Opt<Boolean> follow =
             Opt.flag("-f, --follow").help("follow the output, including that of new tasks");
-    private final Opt<String> tail =
-            Opt.text("--tail", "N").orElse("all").help("only the last lines of each task");
+    private final Opt<String> tail;
     private final Opt<String> since =
             Opt.text("--since", "TIME")
                     .help("only lines since a timestamp, or a duration such as 10m");
     private final Opt<Boolean> timestamps =
             Opt.flag("-t, --timestamps").help("show the time of each line");
-    private final Opt<Boolean> raw = Opt.flag("--raw").help("without the task's name in front");
+    private final Opt<Boolean> raw;
+
+    public LogOptions() {
+        this("--tail", "--raw");
+    }
+
+    /// With other names for two options.
+    public LogOptions(String tailNames, String rawNames) {
+        tail = Opt.text(tailNames, "N").orElse("all").help("only the last lines of each task");
+        raw = Opt.flag(rawNames).help("without the task's name in front");
+    }
 
     public Opt<?>[] all() {
         return new Opt<?>[] {follow, tail, since, timestamps, raw};

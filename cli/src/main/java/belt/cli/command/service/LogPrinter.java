@@ -7,6 +7,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.operations.applications.service.TaskName;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -54,8 +55,14 @@ public final class LogPrinter {
 
     /// @param services called repeatedly while following, so that new services appear too
     public void printServices(Supplier<List<ServiceSummary>> services) throws InterruptedException {
+        printServices(services, () -> false);
+    }
+
+    /// @param finished ends following, after one more interval for the last lines
+    public void printServices(Supplier<List<ServiceSummary>> services, Deadline.Condition finished)
+            throws InterruptedException {
         if (query.follow()) {
-            follow(services);
+            follow(services, finished);
             return;
         }
         BeltException.OperationFailed incomplete = null;
@@ -71,12 +78,15 @@ public final class LogPrinter {
         }
     }
 
-    private void follow(Supplier<List<ServiceSummary>> services) throws InterruptedException {
+    private void follow(Supplier<List<ServiceSummary>> services, Deadline.Condition finished)
+            throws InterruptedException {
         var streams = new HashMap<String, LogStream>();
         var readers = new ExecutorCompletionService<Boolean>(Thread::startVirtualThread);
         try {
             int ended = 0;
+            boolean last;
             do {
+                last = finished.holds();
                 for (ServiceSummary service : services.get()) {
                     if (!streams.containsKey(service.id())) {
                         LogStream log = client.logs().service(service.id(), query);
@@ -90,7 +100,7 @@ public final class LogPrinter {
                     reader.get();
                     ended++;
                 }
-            } while (ended < streams.size() && !out.checkError());
+            } while (!last && ended < streams.size() && !out.checkError());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause
                     ? cause

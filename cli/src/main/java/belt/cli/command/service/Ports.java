@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Published ports as docker writes them: `8080:80`, `80`, `8080-8082:80-82/udp`, `127.0.0.1:8080:80`,
 /// `published=8080,target=80,protocol=udp,mode=host`.
-final class Ports {
+public final class Ports {
     private Ports() {}
 
     /// @param address empty for a public port
@@ -159,7 +159,7 @@ final class Ports {
     }
 
     /// Ports of the routing mesh and private ports, as docker lists them: `*:8080->80/tcp`.
-    static String text(ServiceSummary service) {
+    public static String text(ServiceSummary service) {
         return Stream.concat(
                         service.ports().stream()
                                 .filter(port -> !port.host())

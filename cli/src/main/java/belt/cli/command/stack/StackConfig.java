@@ -4,13 +4,14 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.operations.applications.compose.Compose;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// `belt stack config`.
-final class StackConfig implements Command {
+public final class StackConfig implements Command {
     private final ComposeOptions compose = new ComposeOptions();
 
     @Override
@@ -28,9 +29,14 @@ final class StackConfig implements Command {
 
     @Override
     public int run(Call call) {
-        var content = compose.read(call).content().members();
-        call.out().document(call.out().structured() ? content : escaped(content), "yaml");
+        print(call, compose.read(call), "yaml");
         return Exit.DONE;
+    }
+
+    /// @param format applies unless `--output` is given
+    public static void print(Call call, Compose compose, String format) {
+        var content = compose.content().members();
+        call.out().document(call.out().structured() ? content : escaped(content), format);
     }
 
     /// With `$$` for each dollar sign, so that the output is a compose file of the same meaning.

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 
 /// `belt stack deploy`.
-final class StackDeploy implements Command {
+public final class StackDeploy implements Command {
     private final ComposeOptions compose = new ComposeOptions();
     private final Opt<Boolean> prune =
             Opt.flag("--prune").help("remove services that the files no longer name");
@@ -121,7 +121,7 @@ final class StackDeploy implements Command {
                 });
     }
 
-    private static void printResult(Call call, StackPlan plan) {
+    public static void printResult(Call call, StackPlan plan) {
         if (call.out().structured()) {
             plan.planned().forEach(call.out()::plan);
             call.out().expectResults();

@@ -1,6 +1,7 @@
 package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
+import belt.cli.command.machine.Terminal;
 import belt.cli.term.Io;
 import belt.core.BeltException;
 import belt.core.ShellWords;
@@ -41,12 +42,21 @@ final class RemoteDocker {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (code == NO_SUCH_PROGRAM) {
+        if (code == NO_SUCH_PROGRAM
+                && exec(machine, RemoteCommand.of("command -v docker")).exitCode() != 0) {
             throw new BeltException.NotFound(
                     SwarmProblem.DOCKER_CLI,
                     "there is no docker CLI, neither here nor on " + machine.name());
         }
         return code;
+    }
+
+    int runInTerminal(Machine machine, List<String> words) throws InterruptedException {
+        return Terminal.open(
+                call,
+                new AccessWiring(call.invocation(), cluster).ssh().client(List.of(machine)),
+                ClusterSsh.target(machine),
+                line(words));
     }
 
     int runPrefixed(Machine machine, List<String> words) throws InterruptedException {
@@ -69,8 +79,10 @@ final class RemoteDocker {
     }
 
     private static RemoteCommand command(List<String> words) {
-        String line =
-                "DOCKER_HOST=unix:///run/belt/docker.sock exec docker " + ShellWords.join(words);
-        return RemoteCommand.of(line).within(TIMEOUT);
+        return RemoteCommand.of(line(words)).within(TIMEOUT);
+    }
+
+    private static String line(List<String> words) {
+        return "DOCKER_HOST=unix:///run/belt/docker.sock exec docker " + ShellWords.join(words);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 final class FileArgument {
     static final String SYNTAX = "[FILE|FOLDER]";
 
-    private static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
+    static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
 
     private FileArgument() {}
 

@@ -12,6 +12,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.MachinesWiring;
@@ -57,7 +58,7 @@ final class Up implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterFile file = FileArgument.read(call);
+        ClusterFile file = StarterFile.offer(call).orElseGet(() -> FileArgument.read(call));
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =
                 ComposePart.of(
@@ -81,7 +82,12 @@ final class Up implements Command {
             new AccessWiring(call.invocation(), existing(call, file)).folderRefresh().run();
         }
 
-        file.compose().stream().map(call.io()::path).forEach(PlanInputs::addSource);
+        ComposePart.findProject(call.io().environment(), file)
+                .map(ComposeFiles::files)
+                .orElse(file.compose())
+                .stream()
+                .map(call.io()::path)
+                .forEach(PlanInputs::addSource);
         if (call.access().writes()) {
             for (ProviderType provider : needs) {
                 new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(provider);

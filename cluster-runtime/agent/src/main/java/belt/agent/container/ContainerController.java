@@ -8,6 +8,7 @@ import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.engine.ContainerState;
 import belt.engine.DockerEngine;
 import belt.engine.EngineProblem;
@@ -18,6 +19,7 @@ import belt.model.ContainerStatus;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
+import belt.model.TaskOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class ContainerController implements Controller, ContainerWatch.Watcher {
     /// Characters of a failed health check's output that are shown.
     private static final int MAX_CHECK = 200;
+
+    private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration CLIENT_INTERVAL = Duration.ofMillis(100);
 
     private final TaskWork work;
     private final ContainerPlan plan;
@@ -50,6 +55,9 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private volatile boolean watching;
     private @Nullable ContainerState last;
     private boolean gone;
+
+    /// {@link ContainerWatch#outages} when the container was last known not to have ended; -1 if this process has never known that.
+    private volatile long outages = -1;
 
     ContainerController(
             TaskWork work,
@@ -160,9 +168,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         if (bypass.isPresent()) {
             bypass.get().install(started);
         }
-        ContainerState running = awaitHealth(started);
+        ContainerState running = has(TaskOption.START_UNCHECKED) ? started : awaitHealth(started);
         if (running.ended()) {
             seen(Optional.of(running)); // it may have ended before the watch was registered
+        } else {
+            outages = watch.outages();
         }
         return observe(running);
     }
@@ -180,7 +190,26 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         writeNameFiles(id);
         hostPorts(); // a port in use fails the task before it runs
         made = null; // if this attempt is repeated, only the engine knows its progress
-        startLimiter.within(() -> startOnce(id));
+        outages = watch.outages();
+        if (has(TaskOption.CLIENT_START)) {
+            awaitClient();
+        } else {
+            startLimiter.within(() -> startOnce(id));
+        }
+    }
+
+    private boolean has(TaskOption option) {
+        return option.isSet(work.spec().container());
+    }
+
+    private void awaitClient() throws InterruptedException {
+        Deadline deadline = Deadline.in(CLIENT_TIMEOUT);
+        while (require().created()) {
+            if (!deadline.pause(CLIENT_INTERVAL)) {
+                throw new BeltException.OperationFailed(
+                        EngineProblem.FAILED, "no client has started the container");
+            }
+        }
     }
 
     private boolean startOnce(String id) throws InterruptedException {
@@ -249,12 +278,20 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             watch.unwatch(container.get().id());
             networks.release(work.id());
             exit.complete(ended(container.get()));
-        } else if (container.get().unhealthy()) {
+        } else if (container.get().unhealthy() && !has(TaskOption.KEEP_UNHEALTHY)) {
             becameUnhealthy(container.get());
+        } else {
+            outages = watch.outages();
         }
     }
 
     private Exit ended(ContainerState state) {
+        if (has(TaskOption.RESUME) && outages != watch.outages()) {
+            return new Exit(
+                    -1,
+                    "the container stopped while its node or engine was down",
+                    new Observation(new ContainerStatus(state.id(), 0, -1), List.of()));
+        }
         Exit plain = Exit.of(state.exitCode(), observe(state));
         return state.error().isEmpty() || plain.error().isEmpty()
                 ? plain

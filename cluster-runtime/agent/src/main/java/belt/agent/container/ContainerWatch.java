@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,7 @@ final class ContainerWatch implements AutoCloseable {
     private final Map<String, Watched> watched = new HashMap<>();
     private @Nullable EngineEvents events;
     private boolean closed;
+    private final AtomicLong outages = new AtomicLong();
 
     ContainerWatch(DockerEngine engine, Timer timer) {
         this.engine = engine;
@@ -73,6 +75,11 @@ final class ContainerWatch implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// How often the connection to the engine has been lost.
+    long outages() {
+        return outages.get();
     }
 
     void unwatch(String containerId) {
@@ -187,6 +194,7 @@ final class ContainerWatch implements AutoCloseable {
                         "engine events lost, containers are inspected once they are back: {}",
                         why.getMessage());
                 lost = true;
+                outages.incrementAndGet();
             }
         }
     }

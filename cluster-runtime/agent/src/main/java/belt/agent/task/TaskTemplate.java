@@ -4,6 +4,7 @@ import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
+import belt.model.TaskOption;
 import belt.model.TemplateField;
 import belt.model.TemplateValues;
 import java.util.LinkedHashMap;
@@ -42,7 +43,9 @@ public final class TaskTemplate {
                 .env(
                         Stream.of(
                                         IDENTITY.stream().map(this::fill),
-                                        spec.env().stream().map(this::fill),
+                                        TaskOption.LITERAL_ENV.isSet(spec)
+                                                ? spec.env().stream()
+                                                : spec.env().stream().map(this::fill),
                                         resources())
                                 .flatMap(Function.identity())
                                 .toList())

@@ -41,7 +41,8 @@ public final class RestartSupervisor {
 
     /// Whether the restart policy allows no replacement of the task.
     public boolean forbidsRestart(ServiceSlots slots, Slot slot, Task task) {
-        return !RestartRule.restarts(policy(slots, task), slot, task);
+        return !RestartRule.restarts(
+                orchestratorState.specOf(slots.service(), task).task(), slot, task);
     }
 
     /// Stops a task that ended or must leave its node, and creates its replacement if the policy requires one. A task

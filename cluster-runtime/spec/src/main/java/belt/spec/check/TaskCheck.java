@@ -11,6 +11,7 @@ import belt.model.HostAccess;
 import belt.model.Mount;
 import belt.model.Resources;
 import belt.model.RestartPolicy;
+import belt.model.TaskOption;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.TemplateField;
@@ -147,7 +148,9 @@ final class TaskCheck {
     /// Templates that nodes would reject for each task.
     private static void templates(ContainerSpec container) {
         template(container.hostname());
-        container.env().forEach(TaskCheck::template);
+        if (!TaskOption.LITERAL_ENV.isSet(container)) {
+            container.env().forEach(TaskCheck::template);
+        }
         for (Mount mount : container.mounts()) {
             template(mount.source());
             template(mount.target());

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// An application as one or several compose files describe it: merged, with variables filled in, all in the long form and every path
@@ -19,6 +20,7 @@ import java.util.function.Function;
 /// @param directory the project directory, to which the files' paths were relative
 /// @param variables looks up a variable in the operator's environment and then in `.env`
 /// @param builds by service
+/// @param inactive the services whose profiles are not enabled
 public record Compose(
         JsonObject content,
         Map<String, String> places,
@@ -26,7 +28,8 @@ public record Compose(
         Tool tool,
         Path directory,
         Function<String, Optional<String>> variables,
-        Map<String, BuildDefinition> builds) {
+        Map<String, BuildDefinition> builds,
+        Map<String, JsonObject> inactive) {
     public Compose {
         places = Map.copyOf(places);
         notices = List.copyOf(notices);
@@ -41,11 +44,11 @@ public record Compose(
             Tool tool,
             Path directory,
             Function<String, Optional<String>> variables) {
-        this(content, places, notices, tool, directory, variables, Map.of());
+        this(content, places, notices, tool, directory, variables, Map.of(), Map.of());
     }
 
     Compose withBuilds(Map<String, BuildDefinition> other) {
-        return new Compose(content, places, notices, tool, directory, variables, other);
+        return new Compose(content, places, notices, tool, directory, variables, other, inactive);
     }
 
     /// Whether only builds use a secret, so that the cluster must not store it.
@@ -94,6 +97,24 @@ public record Compose(
     }
 
     Compose withNotices(List<String> others) {
-        return new Compose(content, places, others, tool, directory, variables, builds);
+        return new Compose(content, places, others, tool, directory, variables, builds, inactive);
+    }
+
+    Compose withInactive(Map<String, JsonObject> others) {
+        return new Compose(content, places, notices, tool, directory, variables, builds, others);
+    }
+
+    /// The names of the active services in the files.
+    public Set<String> services() {
+        return keys("services");
+    }
+
+    public Set<String> inactiveServices() {
+        return inactive.keySet();
+    }
+
+    /// The names of a section's entries.
+    public Set<String> keys(String section) {
+        return section(section).keySet();
     }
 }

@@ -6,6 +6,7 @@ import belt.core.ProblemCode;
 public enum ComposeProblem implements ProblemCode {
     UNSUPPORTED("compose.unsupported-key", "Write it as the second line of the message says"),
     VARIABLE("compose.variable", "Set the variable in your environment or in the file .env"),
+    OTHER_NAME("compose.other-name", "Set name: in the compose file to the stack that you mean"),
     UNDEFINED("compose.undefined-name", "Define the name in the section that the message names");
 
     private final String id;

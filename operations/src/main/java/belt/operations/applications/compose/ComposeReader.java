@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,12 +93,21 @@ public final class ComposeReader {
                         tool, findings, name -> Optional.ofNullable(environment.env().get(name)));
         Project project =
                 new Project(tool, folder, outside, findings).within(folder, variableFiles);
+        return read(project, Tool.STACK, List.of());
+    }
+
+    /// @param behaviour see {@link Compose#tool}
+    /// @param targets services whose profiles are enabled
+    Compose read(Project project, Tool behaviour, List<String> targets) {
         var layers = new ArrayList<Layer>();
         for (String file : files) {
-            layers.addAll(
-                    new LayerReader().read(project, file, texts.computeIfAbsent(file, this::text)));
+            layers.addAll(new LayerReader().read(project, file, cachedText(file)));
         }
-        return finished(project, new Merging(project).layers(layers));
+        return finished(project, new Merging(project).layers(layers), behaviour, targets);
+    }
+
+    String cachedText(String file) {
+        return texts.computeIfAbsent(file, this::text);
     }
 
     private String text(String file) {
@@ -114,7 +124,9 @@ public final class ComposeReader {
         }
     }
 
-    private Compose finished(Project project, Map<String, Object> merged) {
+    private Compose finished(
+            Project project, Map<String, Object> merged, Tool behaviour, List<String> targets) {
+        boolean stack = behaviour == Tool.STACK;
         Findings findings = project.findings();
         var content = JsonObject.of(Sections.checked(merged, findings));
         var compose =
@@ -122,7 +134,7 @@ public final class ComposeReader {
                         content,
                         findings.places(),
                         List.of(),
-                        Tool.STACK,
+                        behaviour,
                         project.folder(),
                         project.variables()::find);
         Map<String, JsonObject> services = compose.section("services");
@@ -135,7 +147,10 @@ public final class ComposeReader {
         services.entrySet()
                 .removeIf(each ->
                         LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
-        List<String> left = withoutProfiles(project.variables(), services);
+        if (!stack) {
+            DependsOn.makeJobs(services);
+        }
+        Map<String, JsonObject> inactive = withoutProfiles(project.variables(), services, targets);
         List<String> unsupported = KeySupport.settle(compose, services, findings);
         Map<String, BuildDefinition> builds = new BuildReader(project, compose).read(services);
         var unawaited = new ArrayList<String>();
@@ -144,7 +159,7 @@ public final class ComposeReader {
         var kept = new LinkedHashMap<String, Object>();
         services.forEach((name, service) -> {
             References.check(compose, name, service, findings.unset());
-            if (service.text("restart").equals("no")) {
+            if (stack && service.text("restart").equals("no")) {
                 findings.ignored().add("restart: no");
                 service.remove("restart");
             }
@@ -152,17 +167,27 @@ public final class ComposeReader {
         });
         content.put(kept, "services");
         var notices = new ArrayList<>(unsupported);
-        say(notices, "a stack does without ", findings.ignored());
+        say(
+                notices,
+                stack ? "a stack does without " : "these keys are ignored: ",
+                findings.ignored());
         if (findings.ignored().contains("build")) {
             notices.add(
                     "a service that names an image is pulled; to have it built, write pull_policy: build");
         }
-        say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
+        say(
+                notices,
+                "left out, since no profile of theirs is in COMPOSE_PROFILES: ",
+                stack ? inactive.keySet() : Set.of());
         say(notices, "not set, and empty in the file: ", findings.unset());
         notices.addAll(unawaited);
-
-        say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
-        return compose.withNotices(notices).withBuilds(builds);
+        if (stack) {
+            say(
+                    notices,
+                    "docker stack deploy would read this differently: ",
+                    findings.unlikeStack());
+        }
+        return compose.withNotices(notices).withBuilds(builds).withInactive(inactive);
     }
 
     private static void say(List<String> notices, String what, Collection<String> names) {
@@ -172,25 +197,27 @@ public final class ComposeReader {
     }
 
     /// Removes services whose profiles were not requested.
-    private static List<String> withoutProfiles(
-            Variables variables, Map<String, JsonObject> services) {
+    private static Map<String, JsonObject> withoutProfiles(
+            Variables variables, Map<String, JsonObject> services, List<String> targets) {
         Set<String> asked =
-                Set.copyOf(
+                new HashSet<>(
                         List.of(
                                 variables
                                         .find("COMPOSE_PROFILES")
                                         .orElse("")
                                         .strip()
                                         .split("\\s*,\\s*", -1)));
-        var left = new ArrayList<String>();
+        targets.forEach(name ->
+                asked.addAll(services.getOrDefault(name, JsonObject.empty()).texts("profiles")));
+        var left = new LinkedHashMap<String, JsonObject>();
         services.forEach((name, service) -> {
             List<String> profiles = service.texts("profiles");
             boolean wanted = asked.contains("*") || profiles.stream().anyMatch(asked::contains);
             if (!profiles.isEmpty() && !wanted) {
-                left.add(name);
+                left.put(name, service);
             }
         });
-        left.forEach(services::remove);
+        left.keySet().forEach(services::remove);
         return left;
     }
 }

@@ -94,4 +94,14 @@ final class DependsOn {
         }
         return condition;
     }
+
+    /// Turns awaited services into jobs before profiles are applied, so that enabling a profile does not change other services.
+    static void makeJobs(Map<String, JsonObject> services) {
+        services.forEach((name, service) -> {
+            if (services.values().stream()
+                    .anyMatch(other -> other.text(KEY, name, "condition").equals(COMPLETED))) {
+                ImpliedJob.make(service);
+            }
+        });
+    }
 }

@@ -15,6 +15,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Converts a project's secrets or configs, and reads their content.
 record FileConverter(Namespace names, FileKind kind, Environment environment) {
@@ -23,7 +28,7 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
     }
 
     /// @throws BeltException.InvalidInput if the content cannot be read, is empty or is too large
-    FileSpec convert(String key, JsonObject file) {
+    FileSpec convert(String key, JsonObject file, Consumer<String> notices) {
         String place = names.compose().place(section(), key);
         if (file.has("driver")) {
             throw new BeltException.InvalidInput(
@@ -32,6 +37,14 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                     .withDetail("use file, environment or external instead");
         }
         byte[] content = content(place, key, file);
+        if (content.length == 0 && names.compose().tool() == Tool.COMPOSE) {
+            notices.accept(
+                    kind
+                            + " "
+                            + key
+                            + " is empty, which the cluster cannot store: containers see a single newline");
+            content = new byte[] {'\n'};
+        }
         int maxBytes = SharedFile.Kind.of(kind).maxBytes();
         if (content.length == 0 || content.length > maxBytes) {
             throw new BeltException.InvalidInput(
@@ -58,7 +71,12 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
         }
         if (file.has("environment")) {
             String variable = file.text("environment");
-            String value = environment.env().get(variable);
+            String value =
+                    environment
+                            .env()
+                            .getOrDefault(
+                                    variable,
+                                    names.compose().variables().apply(variable).orElse(null));
             if (value == null) {
                 throw new BeltException.InvalidInput(
                         YamlProblem.BAD_VALUE,
@@ -80,5 +98,23 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                     place + ": " + path + " cannot be read: " + FileFailure.reason(e),
                     e);
         }
+    }
+
+    /// Compose reads only the files that an active service refers to. belt's own keys can refer to them too.
+    boolean isUsed(String key) {
+        return Stream.of("services", "volumes")
+                .flatMap(section -> names.compose().section(section).values().stream())
+                .anyMatch(entry ->
+                        mentions(entry.find(ExtensionKeys.KEY), key)
+                                || entry.objects(section()).stream()
+                                        .anyMatch(file -> file.text("source").equals(key)));
+    }
+
+    private static boolean mentions(@Nullable Object value, String key) {
+        return switch (value) {
+            case Map<?, ?> map -> mentions(map.values(), key);
+            case Collection<?> all -> all.stream().anyMatch(each -> mentions(each, key));
+            case null, default -> key.equals(value);
+        };
     }
 }

@@ -195,8 +195,14 @@ final class LayerReader {
             document.project().findings().ignored().add("models");
         }
         YamlNode name = document.top().get("name");
-        if (name != null && !name.isNull()) {
-            content.put("name", name(name.text(), name));
+        if (name != null && !name.isNull() && !name.text().isEmpty()) {
+            content.put(
+                    "name",
+                    name(
+                            document.project().tool() == Tool.COMPOSE && !name.text().matches(NAME)
+                                    ? ComposeFiles.normalize(name.text())
+                                    : name.text(),
+                            name));
         }
     }
 

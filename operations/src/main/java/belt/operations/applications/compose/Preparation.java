@@ -25,7 +25,7 @@ final class Preparation {
     /// `docker compose` reads them as switches, and writes those in small letters.
     private static final Set<String> SWITCHES = Set.of("True", "TRUE", "False", "FALSE");
 
-    /// It reads these as points in time, and writes them in Go's way, which is imitated for dates alone.
+    /// It reads these as points in time, and writes them in Go's way, which is imitated for dates and UTC.
     private static final Pattern TIME =
             Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d.*)?");
 
@@ -87,7 +87,7 @@ final class Preparation {
         };
     }
 
-    private YamlNode of(YamlNode node) {
+    YamlNode of(YamlNode node) {
         YamlNode known = done.get(node);
         if (known != null) {
             return known;
@@ -150,7 +150,7 @@ final class Preparation {
         if (project.tool() == Tool.COMPOSE
                 && scalar.plain()
                 && TIME.matcher(scalar.text()).matches()) {
-            return scalar.quoted(scalar.text() + " 00:00:00 +0000 UTC");
+            return scalar.quoted(goTime(scalar.text()));
         }
         if (scalar.text().indexOf('$') < 0) {
             return scalar;
@@ -162,5 +162,11 @@ final class Preparation {
         } catch (IllegalArgumentException e) {
             throw scalar.bad(YamlProblem.BAD_VALUE, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static String goTime(String text) {
+        return text.contains(":")
+                ? text.replaceFirst("(?:[Tt]([\\d:.]+)Z| ([\\d:.]+))$", " $1$2 +0000 UTC")
+                : text + " 00:00:00 +0000 UTC";
     }
 }

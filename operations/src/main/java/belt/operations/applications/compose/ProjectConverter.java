@@ -14,6 +14,7 @@ import belt.operations.applications.stack.ObjectName;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +36,8 @@ public final class ProjectConverter {
     private final Map<String, ServiceBuild> builds = new LinkedHashMap<>();
 
     private final Set<ObjectName> external = new LinkedHashSet<>();
+
+    private final List<String> notices = new ArrayList<>();
 
     private ProjectConverter(String stack, Compose compose) {
         this.compose = compose;
@@ -64,6 +67,7 @@ public final class ProjectConverter {
                             ObjectName.service(job.name()),
                             compose.place("volumes", volume) + ": backup job " + job.name());
                 });
+        notices.addAll(backups.notices());
         var volumes = new VolumeConverter(names);
         volumes.external().forEach(volume -> external.add(ObjectName.volume(volume)));
         return new StackSpec(
@@ -78,7 +82,7 @@ public final class ProjectConverter {
                         binds(),
                         external,
                         volumes.optedOut(),
-                        backups.notices()));
+                        List.copyOf(notices)));
     }
 
     private List<Bind> binds() {
@@ -96,6 +100,9 @@ public final class ProjectConverter {
     }
 
     private void addFile(FileConverter converter, String key, JsonObject file) {
+        if (compose.tool() == Tool.COMPOSE && !converter.isUsed(key)) {
+            return;
+        }
         if (converter.kind() == FileKind.SECRET && compose.isBuildSecret(key)) {
             return;
         }
@@ -106,7 +113,7 @@ public final class ProjectConverter {
         if (file.flag("external")) {
             external.add(name);
         } else {
-            files.put(name, converter.convert(key, file));
+            files.put(name, converter.convert(key, file, notices::add));
         }
     }
 

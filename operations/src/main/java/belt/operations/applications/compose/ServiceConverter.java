@@ -57,7 +57,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                     "service " + key + " cannot be scaled by its load: " + e.getMessage(),
                     e);
         }
-        return spec.keepingScaled(0);
+        return new ComposeBehaviour(names, key, service).applyTo(spec.keepingScaled(0));
     }
 
     /// A scheduled job is not waited for.
@@ -71,10 +71,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                 .map(other ->
                         new Dependency(
                                 names.scoped(other),
-                                Values.constant(
-                                        all.object(other),
-                                        "condition",
-                                        Dependency.Condition.SERVICE_STARTED),
+                                condition(all.object(other)),
                                 !all.has(other, "required") || all.flag(other, "required")))
                 .toList();
     }
@@ -85,6 +82,15 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
         return own.isEmpty() && !names.stack().isEmpty() && !service.has("network_mode")
                 ? Set.of("default")
                 : own;
+    }
+
+    private Dependency.Condition condition(JsonObject entry) {
+        Dependency.Condition given =
+                Values.constant(entry, "condition", Dependency.Condition.SERVICE_STARTED);
+        return given == Dependency.Condition.SERVICE_STARTED
+                        && names.compose().tool() == Tool.COMPOSE
+                ? Dependency.Condition.SERVICE_UP
+                : given;
     }
 
     private Map<String, String> labels(JsonObject deploy) {

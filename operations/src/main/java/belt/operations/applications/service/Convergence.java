@@ -133,6 +133,10 @@ public final class Convergence {
                         Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
                         throw problem.withRemedy("belt why " + now.name());
                     }
+                    if (dependency.condition() == Dependency.Condition.SERVICE_UP
+                            && isUp(client, now)) {
+                        return true;
+                    }
                     return dependency.condition() == Dependency.Condition.SERVICE_STARTED
                                     && tasks(client, now).stream()
                                             .anyMatch(task -> STARTED.contains(task.state()))
@@ -279,6 +283,20 @@ public final class Convergence {
             before = complete;
             return complete && until.passed();
         }
+    }
+
+    /// An update with settings of its own has to finish, because it may still be rolled back.
+    private static boolean isUp(ClusterClient client, ServiceSummary service) {
+        return service.spec().replicated()
+                && (service.spec().update() == null || !isUpdating(service))
+                && tasks(client, service).stream()
+                                .filter(task ->
+                                        task.status().exited()
+                                                || (task.running() && !task.desired().terminal()))
+                                .map(TaskSummary::slot)
+                                .distinct()
+                                .count()
+                        >= service.spec().replicas();
     }
 
     /// Those of its present spec.

@@ -8,6 +8,8 @@ public record Dependency(String service, Condition condition, boolean required) 
     /// Those of a compose file, the weakest first.
     public enum Condition {
         SERVICE_STARTED("has started"),
+        /// Compose's meaning of `service_started`: every task can be reached by its name, or has exited.
+        SERVICE_UP("is up"),
         SERVICE_HEALTHY("is healthy"),
         SERVICE_COMPLETED_SUCCESSFULLY("has completed");
 

@@ -1,7 +1,6 @@
 package belt.operations.applications.stack;
 
 import belt.model.ServiceSpec;
-import belt.spec.ServiceField;
 import java.util.function.Consumer;
 
 /// How much of an existing service a file controls.
@@ -13,11 +12,14 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     /// @param kept receives a few words for each setting that somebody else has made and that stays
     ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);
 
-    /// Everything, as with `docker stack deploy`, except the counter that forces new tasks, and autoscaled replicas.
+    /// Everything, as with `docker stack deploy`, except autoscaled replicas. The counter that forces new tasks never decreases.
     record Whole() implements Ownership {
         @Override
         public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-            return ServiceField.FORCE_UPDATE.copy(live, file.keepingScaled(live.replicas()));
+            return file.keepingScaled(live.replicas())
+                    .changeTask(task ->
+                            task.withForceUpdate(
+                                    Math.max(task.forceUpdate(), live.task().forceUpdate())));
         }
     }
 }

@@ -6,6 +6,7 @@ import belt.client.SharedFile;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.TaskSpec;
 import belt.model.schedule.Schedule;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         for (ServiceSpec spec : wanted.services().values()) {
             String name = spec.name();
             ServiceSummary before = live.service(name).orElse(null);
-            if (before != null && becomesJob(before, spec)) {
+            if (before != null && isReplaced(before, spec)) {
                 all.add(new StackStep.RemoveService(before.id(), name));
                 before = null;
             }
@@ -151,7 +152,10 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
     }
 
     /// A service cannot change its mode, and these become jobs although the file specifies no mode.
-    private boolean becomesJob(ServiceSummary before, ServiceSpec spec) {
+    private boolean isReplaced(ServiceSummary before, ServiceSpec spec) {
+        if (TaskOption.KEEP_UNHEALTHY.isSet(spec.container())) {
+            return before.isJob() != spec.job(); // in a Compose project, depends_on decides it
+        }
         return !before.isJob()
                 && (spec.labels().containsKey(Schedule.CRON) || wanted.isAwaitedJob(before.name()));
     }

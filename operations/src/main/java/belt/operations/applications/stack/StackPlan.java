@@ -129,7 +129,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     }
 
     /// The names of the services that some steps create or update.
-    static List<String> deployed(List<StackStep> steps) {
+    public static List<String> deployed(List<StackStep> steps) {
         return steps.stream()
                 .flatMap(step -> step.deployed().stream())
                 .map(ServiceSpec::name)

@@ -43,7 +43,7 @@ public record StackSpec(
         return new StackSpec("", networks, List.of(), services, StackSource.NONE);
     }
 
-    StackSpec mapServices(UnaryOperator<ServiceSpec> change) {
+    public StackSpec mapServices(UnaryOperator<ServiceSpec> change) {
         var changed = new LinkedHashMap<>(services);
         changed.replaceAll((_, spec) -> change.apply(spec));
         return new StackSpec(name, networks, files, changed, source);
@@ -85,7 +85,7 @@ public record StackSpec(
         return LiveStack.belongs(labels, name);
     }
 
-    List<Dependency> dependencies(String service) {
+    public List<Dependency> dependencies(String service) {
         return source.dependencies().getOrDefault(service, List.of());
     }
 

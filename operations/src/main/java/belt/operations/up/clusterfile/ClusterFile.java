@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// @param machines groups of machines, in the file's order
 /// @param services services, in the file's order
 /// @param compose paths of compose files that describe the application; each is laid over those before it
+/// @param project the directory of a Compose project, instead of `compose`
 /// @param pool where the subnets of networks come from
 /// @param rules those of its machines whose number changes
 public record ClusterFile(
@@ -26,6 +27,7 @@ public record ClusterFile(
         List<Machines> machines,
         List<Service> services,
         List<String> compose,
+        Optional<String> project,
         PoolRequest pool,
         GroupRules rules) {
     public ClusterFile {
@@ -73,6 +75,7 @@ public record ClusterFile(
                         .toList(),
                 services,
                 compose,
+                project,
                 pool,
                 rules);
     }

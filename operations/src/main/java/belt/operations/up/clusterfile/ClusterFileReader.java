@@ -26,6 +26,7 @@ public final class ClusterFileReader {
                     "machines",
                     "services",
                     "compose",
+                    "project",
                     GroupKeys.KEY,
                     PoolRequest.KEY,
                     PoolRequest.MASK_KEY);
@@ -102,6 +103,7 @@ public final class ClusterFileReader {
                         machines,
                         services,
                         compose(label, top),
+                        project(label, top),
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups));
         if (file.managers() == 0) {
@@ -138,6 +140,15 @@ public final class ClusterFileReader {
                         .map(each -> each.read(text -> sibling(label, text)))
                         .toList()
                 : List.of();
+    }
+
+    private static Optional<String> project(String label, Map<String, YamlNode> top) {
+        YamlNode directory = top.get("project");
+        if (directory != null && top.containsKey("compose")) {
+            throw directory.bad(
+                    YamlProblem.BAD_VALUE, "project and compose cannot be used together");
+        }
+        return Optional.ofNullable(directory).map(each -> each.read(text -> sibling(label, text)));
     }
 
     private static String sibling(String label, String path) {

@@ -1,0 +1,37 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Catalog;
+import belt.cli.command.Command;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Commands for Compose projects.
+public final class ComposeCommands implements Catalog {
+    @Override
+    public List<String> names() {
+        return List.of(
+                "compose up",
+                "compose down",
+                "compose ps",
+                "compose logs",
+                "compose exec",
+                "compose run",
+                "compose restart",
+                "compose config");
+    }
+
+    @Override
+    public @Nullable Command find(String name) {
+        return switch (name) {
+            case "compose up" -> new ComposeUp();
+            case "compose down" -> new ComposeDown();
+            case "compose ps" -> new ComposePs();
+            case "compose logs" -> new ComposeLogs();
+            case "compose exec" -> new ComposeExec();
+            case "compose run" -> new ComposeRun();
+            case "compose restart" -> new ComposeRestart();
+            case "compose config" -> new ComposeConfig();
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,56 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.stack.StackConfig;
+import belt.operations.applications.compose.Compose;
+import java.util.List;
+
+/// `belt compose config`.
+final class ComposeConfig implements Command {
+    private enum Format {
+        YAML,
+        JSON
+    }
+
+    private final Opt<Boolean> services =
+            Opt.flag("--services").help("print only the names of services");
+    private final Opt<Boolean> volumes =
+            Opt.flag("--volumes").help("print only the names of volumes");
+    private final Opt<Format> format =
+            Opt.of("--format", "FORMAT", text -> Globals.choice(Format.values(), text))
+                    .orElse(Format.YAML)
+                    .help("yaml or json");
+    private final ProjectOptions project = new ProjectOptions();
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose config",
+                                "Print a Compose project, merged and with variables resolved")
+                        .options(services, volumes, format)
+                        .example("belt compose config", "in the long form")
+                        .example("belt compose config -q", "only validates the files")
+                        .note("Needs no cluster. Passwords in variables are printed too.")
+                        .unrecorded();
+        return project.addTo(spec);
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Compose compose = project.read(call, List.of());
+        compose.notices().forEach(call.out()::warn);
+        if (call.has(services) || call.has(volumes)) {
+            compose.keys(call.has(services) ? "services" : "volumes").forEach(call.out()::line);
+        } else if (!call.has(Globals.QUIET)) {
+            StackConfig.print(call, compose, Globals.word(call.get(format)));
+        }
+        return Exit.DONE;
+    }
+}

@@ -1,0 +1,143 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.client.ClusterClient;
+import belt.model.ServiceVolumes;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ProjectVolumes;
+import belt.operations.applications.project.ProjectRemoval;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.data.DataWiring;
+import belt.operations.data.volume.VolumeDeletion;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// `belt compose down`.
+final class ComposeDown implements Command {
+    private final Opt<Boolean> volumes =
+            Opt.flag("-v, --volumes")
+                    .help("also delete named and anonymous volumes (risk: data-loss)");
+    private final Opt<Boolean> removeOrphans =
+            Opt.flag("--remove-orphans").help("also remove services that the files do not define");
+    private final ProjectOptions project = new ProjectOptions();
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose down",
+                                "Remove the services and networks of a Compose project")
+                        .arguments("[SERVICE…]")
+                        .options(volumes, removeOrphans)
+                        .example("belt compose down", "volumes keep their data")
+                        .example(
+                                "belt compose down -v --accept-risk data-loss",
+                                "with the volumes, in a script")
+                        .note("External volumes and the data of bind mounts are never deleted.");
+        return project.addTo(spec);
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String name = project.name(call);
+        ClusterClient manager = call.apis().manager().client();
+        LiveStack live = LiveStack.of(manager);
+        var removal = ProjectRemoval.of(name, live, selection(call, name, manager));
+        VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
+        List<VolumeDeletion.Target> targets =
+                call.has(volumes) ? findVolumes(call, deletion, removal) : List.of();
+        var changes = new ArrayList<>(removal.plan().planned());
+        targets.forEach(each ->
+                changes.add(PlannedChange.remove("volume", each.volume(), "with its data")));
+        if (call.arguments().isEmpty() && !removal.kept().isEmpty()) {
+            call.out()
+                    .warn(
+                            "not removed: "
+                                    + Risks.named(removal.kept())
+                                    + "; select them with --profile or --remove-orphans");
+        }
+        if (!call.has(volumes)
+                && live.of(name).services().stream()
+                        .flatMap(each -> each.spec().container().mounts().stream())
+                        .anyMatch(mount -> ProjectVolumes.isAnonymous(mount.source()))) {
+            call.out()
+                    .warn(
+                            "unlike with Docker Compose, anonymous volumes are used again by the next up; belt volume rm deletes one");
+        }
+        return Execution.of(call, changes)
+                .unlessUnchanged(call.out()::nothingToDo)
+                .showing(call.out()::announce)
+                .guarded(() -> {
+                    if (!targets.isEmpty()) {
+                        call.risks()
+                                .accept(
+                                        "the data of "
+                                                + Risks.named(
+                                                        targets.stream()
+                                                                .map(VolumeDeletion.Target::volume)
+                                                                .toList())
+                                                + " is deleted",
+                                        Risk.DATA_LOSS);
+                    }
+                })
+                .run(() -> {
+                    removal.plan().execute(new ApplicationsWiring(call.invocation()).stackRun());
+                    for (VolumeDeletion.Target target : targets) {
+                        deletion.delete(target);
+                    }
+                    if (call.out().structured()) {
+                        changes.forEach(call.out()::plan);
+                        call.out().expectResults();
+                    }
+                });
+    }
+
+    private Predicate<String> selection(Call call, String name, ClusterClient manager) {
+        Set<String> named = ProjectOptions.scoped(name, call.arguments());
+        if (project.isNameOnly(call)) {
+            project.deployed(call).services(manager, call.arguments()); // rejects unknown names
+            return service -> named.isEmpty() || named.contains(service);
+        }
+        Compose compose = project.read(call, call.arguments());
+        Set<String> active = ProjectOptions.scoped(name, compose.services());
+        Set<String> inactive = ProjectOptions.scoped(name, compose.inactiveServices());
+        return service ->
+                active.contains(service)
+                        ? named.isEmpty() || named.contains(service)
+                        : call.has(removeOrphans) && !inactive.contains(service);
+    }
+
+    private List<VolumeDeletion.Target> findVolumes(
+            Call call, VolumeDeletion deletion, ProjectRemoval removal)
+            throws InterruptedException {
+        Compose compose = project.read(call, call.arguments());
+        Set<String> own =
+                ProjectVolumes.of(
+                        compose,
+                        call.arguments().isEmpty() ? compose.services() : call.arguments());
+        var unused = new ArrayList<VolumeDeletion.Target>();
+        for (VolumeDeletion.Target target : deletion.find(volume -> includes(own, volume))) {
+            if (includes(removal.mounted(), target.volume())) {
+                call.out().warn("volume " + target.volume() + " is kept: another service uses it");
+            } else {
+                unused.add(target);
+            }
+        }
+        return unused;
+    }
+
+    private static boolean includes(Set<String> names, String volume) {
+        return names.stream().anyMatch(name -> ServiceVolumes.matches(name, volume));
+    }
+}

@@ -1,0 +1,80 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.swarm.TaskConsole;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.model.TaskState;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.workspace.state.StateProblem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// `belt compose exec`.
+final class ComposeExec implements Command {
+    private final Opt<Integer> index =
+            Opt.number("--index", "N").help("the replica (the first that is running)");
+    private final ProcessOptions process = new ProcessOptions();
+    private final ProjectOptions project = new ProjectOptions();
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose exec",
+                                "Run a command in a running container of a Compose project")
+                        .arguments("SERVICE COMMAND…")
+                        .options(index)
+                        .example("belt compose exec web sh", "a shell")
+                        .example(
+                                "belt compose exec -T -u postgres db pg_dumpall",
+                                "without a terminal, as another user");
+        return project.addTo(process.addTo(spec));
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        ClusterClient manager = call.apis().manager().client();
+        String key = call.argument(0);
+        ServiceSummary service = project.deployed(call).services(manager, List.of(key)).getFirst();
+        TaskSummary task =
+                DeployedProject.tasks(manager, service).stream()
+                        .filter(each ->
+                                (each.running() || each.state() == TaskState.STARTING)
+                                        && call.find(index)
+                                                .map(slot -> slot == each.slot())
+                                                .orElse(true))
+                        .min(Comparator.comparing(each -> !each.running()))
+                        .orElseThrow(() ->
+                                new BeltException.NotFound(
+                                                StateProblem.NO_MATCH,
+                                                call.find(index)
+                                                                .map(slot ->
+                                                                        "replica " + slot + " of ")
+                                                                .orElse("")
+                                                        + "service "
+                                                        + key
+                                                        + " is not running")
+                                        .withRemedy("belt compose ps --all"));
+        var words = new ArrayList<>(List.of("exec"));
+        if (call.has(process.detach)) {
+            words.add("-d");
+        }
+        if (process.readsInput(call)) {
+            words.add(process.hasTerminal(call) ? "-it" : "-i");
+        }
+        process.environment(call).forEach(each -> words.addAll(List.of("-e", each)));
+        call.find(process.user).ifPresent(each -> words.addAll(List.of("-u", each)));
+        call.find(process.workdir).ifPresent(each -> words.addAll(List.of("-w", each)));
+        words.add(task.containerId());
+        words.addAll(ProcessOptions.command(call));
+        return TaskConsole.run(call, task, words, process.hasTerminal(call));
+    }
+}

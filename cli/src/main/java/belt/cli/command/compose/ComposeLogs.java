@@ -1,0 +1,41 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.service.LogOptions;
+import belt.client.ClusterClient;
+import belt.operations.applications.project.DeployedProject;
+
+/// `belt compose logs`.
+final class ComposeLogs implements Command {
+    private final LogOptions options = new LogOptions("-n, --tail", "--no-log-prefix");
+    private final Opt<Boolean> noColor = Opt.flag("--no-color").hide();
+    private final ProjectOptions project = new ProjectOptions("--file", "-p, --project-name");
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(Spec.Group.SERVICES, "compose logs", "Show the output of a Compose project")
+                        .arguments("[SERVICE…]")
+                        .options(options.all())
+                        .options(noColor)
+                        .example("belt compose logs", "all services")
+                        .example(
+                                "belt compose logs -f --tail 10 web",
+                                "the last lines, and what follows")
+                        .unrecorded();
+        return project.addTo(spec);
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        DeployedProject deployed = project.deployed(call);
+        ClusterClient manager = call.apis().manager().client();
+        options.printer(call, manager)
+                .printServices(() -> deployed.services(manager, call.arguments()));
+        return Exit.DONE;
+    }
+}

@@ -1,0 +1,152 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.service.Ports;
+import belt.cli.output.View;
+import belt.client.ClusterClient;
+import belt.client.ContainerDetails;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.model.ContainerStatus;
+import belt.model.TaskState;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.service.TaskName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// `belt compose ps`.
+final class ComposePs implements Command {
+    private record Row(
+            String name,
+            String service,
+            String image,
+            String node,
+            String state,
+            String health,
+            int exitCode,
+            String error,
+            String ports,
+            String id) {
+        String status() {
+            String detail = state.equals("exited") ? Integer.toString(exitCode) : health + error;
+            return detail.isEmpty() ? state : state + " (" + detail + ")";
+        }
+    }
+
+    private final Opt<Boolean> all =
+            Opt.flag("-a, --all").help("include containers that have exited");
+    private final Opt<Boolean> services =
+            Opt.flag("--services").help("print only the names of services");
+    private final Opt<String> format =
+            Opt.text("--format", "TEMPLATE").help("docker's: json, table …, {{.Name}}");
+    private final ProjectOptions project = new ProjectOptions();
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose ps",
+                                "List the containers of a Compose project")
+                        .arguments("[SERVICE…]")
+                        .options(all, services, format, Globals.WATCH)
+                        .example("belt compose ps", "with their nodes and health")
+                        .example("belt compose ps -a", "also those that have exited")
+                        .unrecorded();
+        return project.addTo(spec);
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        DeployedProject deployed = project.deployed(call);
+        ClusterClient manager = call.apis().manager().client();
+        Map<String, String> nodes =
+                manager.nodes().list().stream()
+                        .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname));
+        var rows = new ArrayList<Row>();
+        for (ServiceSummary service : deployed.services(manager, call.arguments())) {
+            for (TaskSummary task : DeployedProject.tasks(manager, service)) {
+                if (call.has(all) || !task.state().terminal()) {
+                    rows.add(row(deployed, service, task, nodes.getOrDefault(task.nodeId(), "")));
+                }
+            }
+        }
+        if (call.has(services)) {
+            rows.stream().map(Row::service).distinct().forEach(call.out()::line);
+        } else {
+            call.find(format)
+                    .ifPresentOrElse(
+                            text -> call.out().docker(view(), rows, text),
+                            () -> call.out().list(view(), rows));
+        }
+        return Exit.DONE;
+    }
+
+    private static Row row(
+            DeployedProject deployed, ServiceSummary service, TaskSummary task, String node)
+            throws InterruptedException {
+        ContainerStatus container = task.status().container();
+        return new Row(
+                service.name() + "." + TaskName.slotOf(task),
+                deployed.key(service),
+                task.image().replaceFirst("@sha256:.*", ""),
+                node,
+                task.status().exited()
+                        ? "exited"
+                        : task.desired() == TaskState.READY ? "restarting" : task.stateText(),
+                deployed.findContainer(task)
+                        .map(ContainerDetails::health)
+                        .filter(health -> health != ContainerDetails.Health.NONE)
+                        .map(Globals::word)
+                        .orElse(""),
+                container == null ? 0 : container.exitCode(),
+                task.status().error(),
+                Ports.text(service),
+                task.containerId());
+    }
+
+    private static View<Row> view() {
+        return View.of("container", Row::id)
+                .unsorted()
+                .column("NAME", Row::name)
+                .column("IMAGE", Row::image)
+                .column("SERVICE", Row::service)
+                .column("NODE", Row::node)
+                .column("STATUS", Row::status)
+                .column("PORTS", Row::ports)
+                .data(ComposePs::data)
+                .field("ID", Row::id)
+                .field("Name", Row::name)
+                .field("Image", Row::image)
+                .field("Service", Row::service)
+                .field("Node", Row::node)
+                .field("State", Row::state)
+                .field("Status", Row::status)
+                .field("Health", Row::health)
+                .field("ExitCode", Row::exitCode)
+                .field("Ports", Row::ports);
+    }
+
+    private static Map<String, Object> data(Row row) {
+        var data = new LinkedHashMap<String, Object>();
+        data.put("id", row.id());
+        data.put("name", row.name());
+        data.put("image", row.image());
+        data.put("service", row.service());
+        data.put("node", row.node());
+        data.put("state", row.state());
+        data.put("health", row.health());
+        data.put("exitCode", row.exitCode());
+        data.put("error", row.error());
+        data.put("ports", row.ports());
+        return data;
+    }
+}

@@ -1,0 +1,147 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.swarm.TaskConsole;
+import belt.cli.output.Result;
+import belt.cli.problem.CliProblem;
+import belt.client.ServiceClient;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.core.ShellWords;
+import belt.model.ContainerSpec;
+import belt.model.ContainerSpecBuilder;
+import belt.operations.applications.project.OneOff;
+import belt.operations.workspace.invocation.RequestProblem;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// `belt compose run`.
+final class ComposeRun implements Command {
+    /// Leaves room for the suffix within the 63 characters of a service's name.
+    private static final int MAX_PREFIX = 50;
+
+    private final Opt<Boolean> remove = Opt.flag("--rm").help("remove the container when it exits");
+    private final Opt<List<String>> entrypoint =
+            Opt.of("--entrypoint", "COMMAND", ComposeRun::split).help("replace the entrypoint");
+    private final Opt<Boolean> servicePorts =
+            Opt.flag("-P, --service-ports").help("publish the service's ports");
+
+    /// Declared so that they are not taken for belt's own `-v` and `-p`.
+    private final Opt<List<String>> unsupported =
+            Opt.list("-v, -p, --publish, --volume", "VALUE").hide();
+
+    private final ProcessOptions process = new ProcessOptions();
+    private final DeployOptions deploy = new DeployOptions();
+    private final ProjectOptions project = new ProjectOptions("-f, --file", "--project-name");
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose run",
+                                "Run a one-off command with the settings of a service")
+                        .arguments("SERVICE [COMMAND…]")
+                        .options(remove, entrypoint, servicePorts, unsupported)
+                        .example(
+                                "belt compose run --rm web ./manage.py migrate",
+                                "starts its dependencies first")
+                        .example(
+                                "belt compose run --rm --no-deps web sh",
+                                "a shell in a new container");
+        return project.addTo(deploy.addTo(process.addTo(spec)));
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        if (call.given(unsupported)) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS,
+                            "belt compose run does not support --volume and --publish")
+                    .withDetail(
+                            "put the mount or port in another compose file, and add that with -f");
+        }
+        DeployOptions.Deployment deployment =
+                deploy.plan(call, project, List.of(call.argument(0)), false);
+        String service = deployment.project().spec().name() + "_" + call.argument(0);
+        boolean attached = !call.has(process.detach);
+        String name =
+                service.substring(0, Math.min(service.length(), MAX_PREFIX))
+                        + "-run-"
+                        + RandomId.next().substring(0, 8);
+        var oneOff =
+                new OneOff(
+                        name,
+                        container -> override(call, container),
+                        attached,
+                        call.has(servicePorts));
+        return deployment.execute(
+                call,
+                deployment.project().oneOff(service, oneOff, !call.has(deploy.noDeps)),
+                () -> attached ? attach(call, name) : detach(call, name));
+    }
+
+    private int attach(Call call, String job) throws InterruptedException {
+        try (var _ = call.interrupts().remoteCommand()) {
+            TaskSummary task = project.deployed(call).awaitContainer(job);
+            return TaskConsole.run(
+                    call,
+                    task,
+                    List.of("start", process.readsInput(call) ? "-ai" : "-a", task.containerId()),
+                    process.hasTerminal(call));
+        } finally {
+            if (call.has(remove) || call.interrupts().requested()) {
+                ServiceClient services = call.apis().manager().client().services();
+                services.find(job).ifPresent(found -> services.remove(found.id()));
+            }
+        }
+    }
+
+    private int detach(Call call, String job) throws InterruptedException {
+        project.deployed(call).awaitContainer(job);
+        if (call.has(remove)) {
+            call.out()
+                    .warn(
+                            "--rm has no effect with --detach: belt compose down or up --remove-orphans removes the container");
+        }
+        call.out().result(Result.of("service", job, "created"), job);
+        return Exit.DONE;
+    }
+
+    /// A single empty word clears the image's entrypoint.
+    private static List<String> split(String text) {
+        return text.isBlank()
+                ? List.of("")
+                : ShellWords.split(
+                        text,
+                        () ->
+                                new BeltException.InvalidInput(
+                                        RequestProblem.BAD_VALUE, "a quote is not closed"));
+    }
+
+    private ContainerSpec override(Call call, ContainerSpec container) {
+        var variables = new TreeMap<String, String>();
+        Stream.concat(container.env().stream(), process.environment(call).stream())
+                .forEach(each -> variables.put(each.split("=", 2)[0], each));
+        ContainerSpecBuilder changed =
+                container
+                        .change()
+                        .env(List.copyOf(variables.values()))
+                        .tty(process.hasTerminal(call))
+                        .openStdin(process.readsInput(call));
+        call.find(process.user).ifPresent(changed::user);
+        call.find(process.workdir).ifPresent(changed::dir);
+        call.find(entrypoint).ifPresent(changed::command);
+        List<String> command = ProcessOptions.command(call);
+        if (!command.isEmpty() || call.given(entrypoint)) {
+            changed.args(command);
+        }
+        return changed.build();
+    }
+}

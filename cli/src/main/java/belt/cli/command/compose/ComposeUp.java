@@ -1,0 +1,103 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.service.LogPrinter;
+import belt.cli.command.service.RouteReport;
+import belt.cli.command.stack.StackDeploy;
+import belt.client.ClusterClient;
+import belt.client.LogClient;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/// `belt compose up`.
+final class ComposeUp implements Command {
+    private final Opt<Boolean> detach =
+            Opt.flag("-d, --detach").help("return when the containers have started");
+    private final Opt<Boolean> wait =
+            Opt.flag("--wait").help("return when the containers are running and healthy");
+    private final Opt<Boolean> recreate =
+            Opt.flag("--force-recreate").help("replace containers even if nothing has changed");
+    private final DeployOptions deploy = new DeployOptions();
+    private final ProjectOptions project = new ProjectOptions();
+
+    @Override
+    public Spec spec() {
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "compose up",
+                                "Create or update the services of a Compose project")
+                        .arguments("[SERVICE…]")
+                        .executingItsPlan()
+                        .options(detach, wait, recreate)
+                        .example("belt compose up -d", "the project in this directory")
+                        .example("belt compose up -d --no-deps web", "one service")
+                        .example("belt compose up --plan", "what would change")
+                        .note(
+                                "Without -d or --wait it follows the logs. Ctrl-C then leaves the services running. See docs/guides/compose.md.");
+        return project.addTo(deploy.addTo(spec));
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        DeployOptions.Deployment deployment =
+                deploy.plan(call, project, call.arguments(), call.has(recreate));
+        StackSpec spec = deployment.project().spec();
+        Set<String> named =
+                call.arguments().isEmpty()
+                        ? spec.services().keySet()
+                        : ProjectOptions.scoped(spec.name(), call.arguments());
+        Set<String> services =
+                call.has(deploy.noDeps) ? named : deployment.project().withDependencies(named);
+        StackPlan plan = deployment.project().select(services);
+        Instant start = call.io().clock().instant();
+        return deployment.execute(
+                call,
+                plan,
+                () -> {
+                    DeployedProject deployed = project.deployed(call);
+                    deployed.awaitUp(services, StackPlan.deployed(plan.steps()));
+                    if (call.has(wait)) {
+                        deployed.awaitHealthy(services);
+                    }
+                    StackDeploy.printResult(call, plan);
+                    RouteReport.show(call, call.apis(), services);
+                    if (call.has(detach) || call.has(wait) || call.out().structured()) {
+                        call.out().next("belt compose ps");
+                    } else {
+                        follow(call, deployed, named, start);
+                    }
+                    return Exit.DONE;
+                });
+    }
+
+    /// Prints logs until all containers have exited.
+    private static void follow(
+            Call call, DeployedProject deployed, Set<String> services, Instant since)
+            throws InterruptedException {
+        call.out()
+                .say(
+                        "following the logs; Ctrl-C leaves the services running, and belt compose down stops them");
+        ClusterClient manager = call.apis().manager().client();
+        new LogPrinter(
+                        manager,
+                        new LogClient.Query(-1, !deployed.haveEnded(services), since, false),
+                        true,
+                        call.io().out(),
+                        call.io().err())
+                .printServices(
+                        () ->
+                                deployed.services(manager, List.of()).stream()
+                                        .filter(each -> services.contains(each.name()))
+                                        .toList(),
+                        () -> deployed.haveEnded(services));
+    }
+}

@@ -1,0 +1,134 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Execution;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
+import belt.cli.command.Spec;
+import belt.cli.problem.CliProblem;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.project.FormerStack;
+import belt.operations.applications.project.ProjectPlan;
+import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Risks;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The options and the planning that `compose up` and `compose run` share.
+final class DeployOptions {
+    private enum Pull {
+        ALWAYS,
+        MISSING,
+        NEVER
+    }
+
+    final Opt<Boolean> noDeps =
+            Opt.flag("--no-deps").help("do not start the services that it depends on");
+    private final Opt<Boolean> build =
+            Opt.flag("--build")
+                    .help("the default: images are built when their sources have changed");
+    private final Opt<Pull> pull =
+            Opt.of("--pull", "WHEN", text -> Globals.choice(Pull.values(), text))
+                    .orElse(Pull.MISSING)
+                    .help("look for newer images: always, missing or never");
+    private final Opt<Boolean> quietPull = Opt.flag("--quiet-pull").hide();
+    private final Opt<Boolean> removeOrphans =
+            Opt.flag("--remove-orphans").help("remove services that the files do not define");
+    private final Opt<Boolean> registryAuth =
+            Opt.flag("--with-registry-auth")
+                    .help("send the credentials of docker login to the nodes");
+
+    /// A planned project, with the credentials for its images.
+    record Deployment(ProjectPlan project, Map<String, Secret> logins) {
+        int execute(Call call, StackPlan plan, Execution.Work afterwards)
+                throws InterruptedException {
+            ClusterClient manager = call.apis().manager().client();
+            var applications = new ApplicationsWiring(call.invocation());
+            plan.requireCapableManagers(manager);
+            applications.imageBuilds(logins).check(plan.builds());
+            var guard = new RelocationGuard(call, plan.relocation(manager));
+            return Execution.of(call, plan.planned())
+                    .binding(plan.inputs())
+                    .showing(call.out()::announce)
+                    .guarded(guard, RelocationGuard::confirmUpdate)
+                    .exit(() -> {
+                        plan.reassigning(guard.relocation().reassignments())
+                                .execute(applications.stackRun(logins));
+                        return afterwards.run();
+                    });
+        }
+    }
+
+    Spec addTo(Spec spec) {
+        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
+    }
+
+    /// @param targets the services on the command line
+    /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
+    Deployment plan(Call call, ProjectOptions project, List<String> targets, boolean recreate)
+            throws InterruptedException {
+        Compose compose = project.read(call, targets);
+        compose.notices().forEach(call.out()::warn);
+        if (compose.services().isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS,
+                            "no service is selected: all have profiles that are not enabled")
+                    .withRemedy("belt compose up --profile NAME");
+        }
+        StackSpec spec = ProjectConverter.convert(compose.name(), compose, call.io().environment());
+        spec.source().notices().forEach(call.out()::warn);
+        ClusterClient manager = call.apis().manager().client();
+        LiveStack live = LiveStack.of(manager);
+        if (project.isNamedAfterDirectory(call)) {
+            FormerStack.requireNone(spec, live);
+        }
+        Map<String, Secret> logins =
+                call.has(registryAuth)
+                        ? RegistryLogins.of(call.io().environment(), spec)
+                        : Map.of();
+        var options =
+                new ProjectPlan.Options(
+                        switch (call.get(pull)) {
+                            case ALWAYS -> Images.Resolve.ALWAYS;
+                            case MISSING -> Images.Resolve.CHANGED;
+                            case NEVER -> Images.Resolve.NEVER;
+                        },
+                        recreate
+                                ? ProjectOptions.scoped(
+                                        spec.name(),
+                                        targets.isEmpty() ? compose.services() : targets)
+                                : Set.of(),
+                        ProjectOptions.scoped(spec.name(), compose.inactiveServices()),
+                        call.has(removeOrphans));
+        ProjectPlan plan =
+                ProjectPlan.of(
+                        manager,
+                        new ApplicationsWiring(call.invocation()).stackPlanner(logins),
+                        spec,
+                        live,
+                        options);
+        if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
+            call.out()
+                    .warn(
+                            "not defined in the compose files: "
+                                    + Risks.named(
+                                            plan.orphans().stream()
+                                                    .map(ServiceSummary::name)
+                                                    .toList())
+                                    + "; --remove-orphans removes them");
+        }
+        return new Deployment(plan, logins);
+    }
+}

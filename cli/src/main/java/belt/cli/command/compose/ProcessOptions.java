@@ -1,0 +1,57 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The options that `compose exec` and `compose run` share.
+final class ProcessOptions {
+    final Opt<Boolean> detach = Opt.flag("-d, --detach").help("run it in the background");
+    final Opt<String> user = Opt.text("-u, --user", "USER").help("run it as this user");
+    final Opt<String> workdir = Opt.text("-w, --workdir", "DIR").help("its working directory");
+    private final Opt<List<String>> env =
+            Opt.list("-e, --env", "KEY[=VALUE]").help("set an environment variable");
+    private final Opt<Boolean> noTty =
+            Opt.flag("-T, --no-TTY, --no-tty").help("do not allocate a terminal");
+    private final Opt<Boolean> interactive = Opt.flag("-i, --interactive").hide();
+    private final Opt<Boolean> tty = Opt.flag("-t, --tty").hide();
+
+    /// The command line is not recorded, because it may contain secrets.
+    Spec addTo(Spec spec) {
+        return spec.reach(Spec.Reach.FIRST_WORD)
+                .options(detach, env, user, workdir, noTty, interactive, tty)
+                .note("The exit code is that of the command.")
+                .unplannable("belt cannot know what the command does")
+                .unrecorded();
+    }
+
+    boolean readsInput(Call call) {
+        return !call.has(detach) && (!call.given(interactive) || call.has(interactive));
+    }
+
+    boolean hasTerminal(Call call) {
+        return readsInput(call)
+                && !call.has(noTty)
+                && call.io().terminals().in()
+                && call.io().terminals().out();
+    }
+
+    /// `KEY=VALUE` pairs. A key without a value takes the operator's, if there is one.
+    List<String> environment(Call call) {
+        return call.get(env).stream()
+                .flatMap(each ->
+                        each.contains("=")
+                                ? Stream.of(each)
+                                : Stream.ofNullable(call.io().env().get(each))
+                                        .map(value -> each + "=" + value))
+                .toList();
+    }
+
+    /// The arguments after the service.
+    static List<String> command(Call call) {
+        List<String> words = call.arguments();
+        return words.subList(words.indexOf("--") == 1 ? 2 : 1, words.size());
+    }
+}

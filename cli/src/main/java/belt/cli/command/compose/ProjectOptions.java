@@ -1,0 +1,118 @@
+package belt.cli.command.compose;
+
+import belt.cli.command.Call;
+import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
+import belt.cli.command.Spec;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeFiles;
+import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.workspace.invocation.Environment;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The options that select a project. They are accepted before and after the subcommand.
+final class ProjectOptions {
+    private final Opt<List<String>> files;
+    private final Opt<String> name;
+    private final Opt<List<String>> profiles =
+            Opt.list("--profile", "NAME").help("enable the services of a profile");
+    private final Opt<List<String>> envFiles =
+            Opt.list("--env-file", "FILE").help("a file with variables, instead of .env");
+    private final Opt<String> directory =
+            Opt.text("--project-directory", "DIR")
+                    .help("the base of relative paths (the first file's directory)");
+
+    /// Kept, because standard input can be read only once.
+    private @Nullable ProjectReader reader;
+
+    ProjectOptions() {
+        this("-f, --file", "-p, --project-name");
+    }
+
+    /// For a subcommand that has its own `-f` or `-p`.
+    ProjectOptions(String fileNames, String projectNames) {
+        files =
+                Opt.list(fileNames, "FILE")
+                        .help("a compose file, or - for standard input; can be repeated");
+        name =
+                Opt.text(projectNames, "NAME")
+                        .help("the project's name, which is also that of its stack");
+    }
+
+    Spec addTo(Spec spec) {
+        return spec.options(files, name, profiles, envFiles, directory);
+    }
+
+    /// Needs no file if the name is given.
+    String name(Call call) {
+        return environment(call)
+                .variable(ProjectReader.NAME_VARIABLE)
+                .map(ProjectReader::requireName)
+                .orElseGet(() -> reader(call).name());
+    }
+
+    /// Whether the project is identified by its name alone, whatever files there may be.
+    boolean isNameOnly(Call call) {
+        return call.get(files).isEmpty()
+                && (call.find(name).isPresent()
+                        || ComposeFiles.find(request(call), environment(call)).isEmpty());
+    }
+
+    boolean isNamedAfterDirectory(Call call) {
+        return reader(call).findExplicitName().isEmpty();
+    }
+
+    /// @param targets the services on the command line
+    Compose read(Call call, List<String> targets) {
+        return reader(call).read(targets);
+    }
+
+    DeployedProject deployed(Call call) {
+        String project = name(call);
+        return new ApplicationsWiring(call.invocation()).project(project);
+    }
+
+    /// The names of services in the cluster.
+    static Set<String> scoped(String project, Collection<String> keys) {
+        return keys.stream()
+                .map(key -> project + "_" + key)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private ProjectReader reader(Call call) {
+        if (reader == null) {
+            ComposeFiles found = ComposeFiles.require(request(call), environment(call));
+            found.files().stream().map(call.io()::path).forEach(PlanInputs::addSource);
+            reader = new ProjectReader(found, environment(call));
+        }
+        return reader;
+    }
+
+    private ComposeFiles.Request request(Call call) {
+        return new ComposeFiles.Request(
+                call.get(files).stream()
+                        .map(file -> file.startsWith("~/") ? call.io().path(file).toString() : file)
+                        .toList(),
+                call.find(directory).map(call.io()::path),
+                call.get(envFiles).stream().map(call.io()::path).toList(),
+                true);
+    }
+
+    private Environment environment(Call call) {
+        Environment own = call.io().environment();
+        Environment named =
+                call.find(name)
+                        .map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
+                        .orElse(own);
+        return call.get(profiles).isEmpty()
+                ? named
+                : named.with("COMPOSE_PROFILES", String.join(",", call.get(profiles)));
+    }
+}

@@ -1,0 +1,47 @@
+package belt.model;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+
+/// The ways in which a task can behave like a container of Docker Compose instead of a task of Swarm. They are listed in a container label,
+/// which Docker's clients preserve, and each is one of the {@link ContainerFeatures}.
+public enum TaskOption {
+    /// Templates in the environment are not expanded.
+    LITERAL_ENV,
+    /// The task is running as soon as its container has started, whatever its health.
+    START_UNCHECKED,
+    /// A running container is not stopped when it becomes unhealthy.
+    KEEP_UNHEALTHY,
+    /// A container that stopped with its node or engine has failed, whatever its exit code.
+    RESUME,
+    /// A task whose process exits with an error is not replaced. One that loses its node still is.
+    FINAL_EXIT,
+    /// The node only creates the container. A client attaches to it and starts it.
+    CLIENT_START;
+
+    public static final String LABEL = "belt.options";
+
+    /// The options as written, including those of newer versions.
+    public static List<String> words(ContainerSpec spec) {
+        String text = spec.labels().getOrDefault(LABEL, "");
+        return text.isEmpty() ? List.of() : List.of(text.split(","));
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public boolean isSet(ContainerSpec spec) {
+        return spec.labels().containsKey(LABEL) && words(spec).contains(word());
+    }
+
+    public ServiceSpec addTo(ServiceSpec spec) {
+        var words = new TreeSet<>(words(spec.container()));
+        words.add(word());
+        var labels = new HashMap<>(spec.container().labels());
+        labels.put(LABEL, String.join(",", words));
+        return spec.changeContainer(container -> container.labels(labels));
+    }
+}

@@ -1,0 +1,208 @@
+package belt.operations.applications.project;
+
+import belt.client.ClusterClient;
+import belt.client.ContainerDetails;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.core.NaturalOrder;
+import belt.model.TaskState;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.service.TaskName;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The services and tasks that a Compose project has in the cluster. A *key* is a service's name in the compose file.
+public final class DeployedProject {
+    private final String name;
+    private final Apis apis;
+    private final Polling polling;
+    private final Convergence convergence;
+    private final Reporter out;
+
+    public DeployedProject(
+            String name, Apis apis, Polling polling, Convergence convergence, Reporter out) {
+        this.name = name;
+        this.apis = apis;
+        this.polling = polling;
+        this.convergence = convergence;
+        this.out = out;
+    }
+
+    public String key(ServiceSummary service) {
+        return service.name().startsWith(name + "_")
+                ? service.name().substring(name.length() + 1)
+                : service.name();
+    }
+
+    /// @param keys empty for all services
+    /// @throws BeltException.NotFound if one is not deployed
+    public List<ServiceSummary> services(ClusterClient manager, Collection<String> keys) {
+        List<ServiceSummary> all =
+                manager.services().list().stream()
+                        .filter(service -> name.equals(service.labels().get(StackSpec.LABEL)))
+                        .sorted(Comparator.comparing(ServiceSummary::name))
+                        .toList();
+        Set<String> known = all.stream().map(this::key).collect(Collectors.toSet());
+        keys.forEach(key -> ProjectReader.requireService(name, known, key));
+        return all.stream()
+                .filter(service -> keys.isEmpty() || keys.contains(key(service)))
+                .toList();
+    }
+
+    /// The newest task of each slot, which corresponds to a container of Compose.
+    public static List<TaskSummary> tasks(ClusterClient manager, ServiceSummary service) {
+        var newest = new TreeMap<String, TaskSummary>(NaturalOrder.INSTANCE);
+        manager.tasks().sample(service, Map.of()).tasks().stream()
+                .filter(task ->
+                        task.desired() != TaskState.REMOVE
+                                && (!service.isJob()
+                                        || task.jobIteration() == service.jobIteration()))
+                .sorted(Comparator.comparing(TaskSummary::createdAt))
+                .forEach(task -> newest.put(TaskName.slotOf(task), task));
+        return List.copyOf(newest.values());
+    }
+
+    /// Whether a task of the service has ended and is not replaced.
+    public static boolean hasExited(ClusterClient manager, ServiceSummary service) {
+        return service.schedule().isEmpty()
+                && (service.isJob() || service.running() < service.desired())
+                && tasks(manager, service).stream().anyMatch(task -> task.state().terminal());
+    }
+
+    /// Asks the task's node; empty if the task is not running or the node cannot tell.
+    public Optional<ContainerDetails> findContainer(TaskSummary task) throws InterruptedException {
+        if (!task.running() || task.containerId().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return apis.of(apis.requireMachine(manager().nodes().require(task.nodeId())))
+                    .tasks()
+                    .findContainer(task);
+        } catch (BeltException e) {
+            out.detail("cannot inspect task " + task.id() + ": " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /// Waits until the containers have started, and warns about those that have failed already.
+    ///
+    /// @param changed the names of the services that were just created or updated
+    public void awaitUp(Collection<String> services, Collection<String> changed)
+            throws InterruptedException {
+        for (String service : services) {
+            convergence.await(
+                    new Dependency(service, Dependency.Condition.SERVICE_UP, true),
+                    changed.contains(service));
+        }
+        for (String each : changed) {
+            ServiceSummary service = manager().services().require(each);
+            if (tasks(manager(), service).stream()
+                    .anyMatch(task ->
+                            task.state() == TaskState.FAILED
+                                    || task.desired() == TaskState.READY)) {
+                out.warn(key(service) + " has exited (belt compose logs " + key(service) + ")");
+            }
+            warnOfImageVolumes(service);
+        }
+    }
+
+    /// Compose carries the volumes of a `VOLUME` instruction over to the next container. A task cannot.
+    private void warnOfImageVolumes(ServiceSummary service) throws InterruptedException {
+        for (TaskSummary task : tasks(manager(), service).stream().limit(1).toList()) {
+            for (String path :
+                    findContainer(task).map(ContainerDetails::anonymousVolumes).orElse(List.of())) {
+                out.warnOnce(
+                        "%s: the image's volume %s starts empty after every update or restart; to keep its data, list it under the service's volumes"
+                                .formatted(key(service), path));
+            }
+        }
+    }
+
+    /// @throws BeltException.OperationFailed if a container is unhealthy or has exited with an error
+    public void awaitHealthy(Collection<String> services) throws InterruptedException {
+        for (String service : services) {
+            polling.require(
+                    service + " is healthy",
+                    CoreProblem.DEADLINE,
+                    () -> isHealthy(manager().services().require(service)));
+        }
+    }
+
+    private boolean isHealthy(ServiceSummary service) throws InterruptedException {
+        if (service.isJob()) {
+            return true;
+        }
+        for (TaskSummary task : tasks(manager(), service)) {
+            ContainerDetails.Health health =
+                    findContainer(task)
+                            .map(ContainerDetails::health)
+                            .orElse(ContainerDetails.Health.NONE);
+            if (health == ContainerDetails.Health.UNHEALTHY || task.state() == TaskState.FAILED) {
+                throw new BeltException.OperationFailed(
+                                ServiceProblem.DOES_NOT_RUN,
+                                key(service)
+                                        + (task.running()
+                                                ? " is unhealthy"
+                                                : " has failed: " + task.status().error()))
+                        .withRemedy("belt compose logs " + key(service));
+            }
+            if (task.state().before(TaskState.RUNNING)) {
+                // fails if the service is in a crash loop
+                convergence.await(List.of(service.name()), Progress.NONE, false);
+                return false;
+            }
+            if (health == ContainerDetails.Health.STARTING) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Whether all tasks of these services have ended and are not replaced.
+    public boolean haveEnded(Collection<String> services) throws InterruptedException {
+        ClusterClient manager = manager();
+        return services(manager, List.of()).stream()
+                .filter(service -> services.contains(service.name()))
+                .allMatch(service ->
+                        service.running() == 0
+                                && tasks(manager, service).stream()
+                                        .allMatch(task ->
+                                                task.state().terminal()
+                                                        && task.desired().terminal()));
+    }
+
+    /// Waits until the container of a {@link OneOff} exists.
+    ///
+    /// @throws BeltException.OperationFailed if the node cannot create it
+    public TaskSummary awaitContainer(String service) throws InterruptedException {
+        convergence.await(
+                new Dependency(service, Dependency.Condition.SERVICE_STARTED, true), true);
+        TaskSummary task = tasks(manager(), manager().services().require(service)).getFirst();
+        if (task.state() == TaskState.FAILED && !task.status().exited()) {
+            throw new BeltException.OperationFailed(
+                    ServiceProblem.DOES_NOT_RUN,
+                    service + " cannot start: " + task.status().error());
+        }
+        return task;
+    }
+
+    private ClusterClient manager() throws InterruptedException {
+        return apis.manager().client();
+    }
+}

@@ -1,0 +1,96 @@
+package belt.operations.applications.project;
+
+import belt.core.ClaimLabel;
+import belt.model.ContainerSpec;
+import belt.model.Mount;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.RestartCondition;
+import belt.model.RestartPolicy;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.TaskOption;
+import belt.model.TaskSpec;
+import belt.operations.applications.compose.ProjectVolumes;
+import belt.operations.applications.stack.StackSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The container of `compose run`: a job with the image, settings, networks and volumes of a service.
+///
+/// @param name the job's name
+/// @param overrides the changes from the command line
+/// @param attached whether a client attaches to the container and starts it
+/// @param ports whether it publishes the service's ports
+public record OneOff(
+        String name, UnaryOperator<ContainerSpec> overrides, boolean attached, boolean ports) {
+    /// The label of such a job. Its value is the service's name.
+    public static final String LABEL = "belt.compose.run";
+
+    private static final Set<String> INHERITED =
+            Set.of(
+                    StackSpec.LABEL,
+                    StackSpec.IMAGE_LABEL,
+                    ClaimLabel.NAME,
+                    ClaimLabel.DEFAULT,
+                    ClaimLabel.STACK_MARK);
+
+    public static boolean isOne(ServiceSpec spec) {
+        return spec.labels().containsKey(LABEL);
+    }
+
+    ServiceSpec from(ServiceSpec service) {
+        var labels = new HashMap<>(service.labels());
+        labels.keySet().retainAll(INHERITED);
+        labels.put(LABEL, service.name());
+        // it has its own anonymous volumes, and shares the others with the first replica
+        for (String label : List.of(ClaimLabel.NAME, ClaimLabel.DEFAULT)) {
+            labels.computeIfPresent(
+                    label,
+                    (_, names) ->
+                            Stream.of(names.split(","))
+                                    .filter(each -> !ProjectVolumes.isAnonymous(each))
+                                    .map(each -> ClaimLabel.filled(each, service.name(), 1))
+                                    .collect(Collectors.joining(",")));
+        }
+        labels.values().removeIf(String::isEmpty);
+        List<Mount> mounts =
+                service.container().mounts().stream()
+                        .map(mount ->
+                                mount.isNamedVolume() && ProjectVolumes.isAnonymous(mount.source())
+                                        ? mount.withSource("").withVolume(null)
+                                        : mount.withSource(
+                                                ClaimLabel.filled(
+                                                        mount.source(), service.name(), 1)))
+                        .toList();
+        TaskSpec task =
+                service.task()
+                        .withContainer(
+                                overrides.apply(
+                                        service.container().change().mounts(mounts).build()))
+                        .withRestart(RestartPolicy.DEFAULT.withCondition(RestartCondition.NONE))
+                        .withNetworks(
+                                service.task().networks().stream()
+                                        .map(each ->
+                                                new NetworkAttachmentConfig(
+                                                        each.target(),
+                                                        List.of(),
+                                                        each.driverOptions()))
+                                        .toList());
+        var job =
+                new ServiceSpec(
+                        name,
+                        labels,
+                        task,
+                        new ServiceMode.ReplicatedJob(1, 1),
+                        null,
+                        null,
+                        ports ? service.endpoint() : null);
+        if (!ports) { job = job.withPrivatePorts(List.of()); }
+job = TaskOption.LITERAL_ENV.addTo(TaskOption.START_UNCHECKED.addTo(job));
+        return attached ? TaskOption.CLIENT_START.addTo(job) : job;
+    }
+}

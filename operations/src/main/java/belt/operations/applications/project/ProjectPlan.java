@@ -1,0 +1,172 @@
+package belt.operations.applications.project;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.model.ServiceSpec;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.StackStep;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The plan of a whole project, from which `compose up` and `compose run` take the steps for some of its services. Planning all of it keeps
+/// decisions about shared volumes independent of the selection.
+///
+/// @param orphans the deployed services that the files do not define
+public record ProjectPlan(
+        StackSpec spec, LiveStack live, StackPlan whole, List<ServiceSummary> orphans) {
+    /// @param recreated the names of the services that get new containers even if nothing has changed
+    /// @param inactive the names of the services whose profiles are not enabled
+    public record Options(
+            Images.Resolve resolve,
+            Set<String> recreated,
+            Set<String> inactive,
+            boolean removeOrphans) {}
+
+    /// As with Compose, containers that have exited are started again.
+    public static ProjectPlan of(
+            ClusterClient manager,
+            StackPlanner planner,
+            StackSpec spec,
+            LiveStack live,
+            Options options)
+            throws InterruptedException {
+        var counters = new HashMap<String, Long>();
+        var orphans = new ArrayList<ServiceSummary>();
+        for (ServiceSummary service : live.of(spec.name()).services()) {
+            if (!spec.services().containsKey(service.name())) {
+                if (!options.inactive().contains(service.name())
+                        && (!OneOff.isOne(service.spec())
+                                || DeployedProject.hasExited(manager, service))) {
+                    orphans.add(service);
+                }
+            } else if ((options.recreated().contains(service.name())
+                            && service.schedule().isEmpty())
+                    || DeployedProject.hasExited(manager, service)) {
+                counters.put(service.name(), service.spec().task().forceUpdate() + 1);
+            }
+        }
+        List<ServiceSummary> removed = options.removeOrphans() ? orphans : List.of();
+        StackPlan planned =
+                planner.plan(
+                        manager,
+                        spec.mapServices(service ->
+                                service.changeTask(task ->
+                                        task.withForceUpdate(
+                                                counters.getOrDefault(service.name(), 0L)))),
+                        live,
+                        new StackPlanner.Options(
+                                StackPlan.Leftovers.KEEP,
+                                options.resolve(),
+                                List.of(),
+                                removed::contains));
+        var steps = new ArrayList<>(planned.steps());
+        steps.removeIf(step ->
+                step instanceof StackStep.Keep keep
+                        && keep.kind().equals("service")
+                        && !spec.services().containsKey(keep.name()));
+        // after the builds, so that a failed build changes nothing
+        int position = 0;
+        for (int i = 0; i < steps.size(); i++) {
+            if (steps.get(i) instanceof StackStep.BuildImage) {
+                position = i + 1;
+            }
+        }
+        steps.addAll(
+                position,
+                removed.stream()
+                        .map(each -> new StackStep.RemoveService(each.id(), each.name()))
+                        .toList());
+        return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
+    }
+
+    /// These services and all that they depend on, dependencies first.
+    public Set<String> withDependencies(Collection<String> services) {
+        var all = new LinkedHashSet<String>();
+        services.forEach(service -> collect(service, all));
+        return all;
+    }
+
+    private void collect(String service, Set<String> all) {
+        if (!all.contains(service)) {
+            spec.dependencies(service).forEach(each -> collect(each.service(), all));
+            all.add(service);
+        }
+    }
+
+    /// The steps that deploy these services and leave the others as they are.
+    public StackPlan select(Set<String> services) {
+        return services.equals(spec.services().keySet())
+                ? whole
+                : new StackPlan(spec.name(), steps(services, services));
+    }
+
+    /// The steps that start a one-off container, and the dependencies of its service. The service itself stays as it is.
+    public StackPlan oneOff(String service, OneOff oneOff, boolean dependencies) {
+        Set<String> built = dependencies ? withDependencies(List.of(service)) : Set.of(service);
+        var deployed = new HashSet<>(built);
+        deployed.remove(service);
+        var steps = new ArrayList<>(steps(deployed, built));
+        for (Dependency each : dependencies ? spec.dependencies(service) : List.<Dependency>of()) {
+            steps.add(
+                    new StackStep.Await(
+                            each,
+                            StackPlan.deployed(steps).contains(each.service()),
+                            List.of(oneOff.name())));
+        }
+        ServiceSpec resolved =
+                Stream.concat(
+                                whole.steps().stream().flatMap(step -> step.deployed().stream()),
+                                live.services().stream().map(ServiceSummary::spec))
+                        .filter(each -> each.name().equals(service))
+                        .findFirst()
+                        .orElseThrow();
+        steps.add(new StackStep.CreateService(oneOff.from(resolved)));
+        return new StackPlan(spec.name(), steps);
+    }
+
+    private List<StackStep> steps(Set<String> deployed, Set<String> built) {
+        Set<String> images =
+                spec.services().values().stream()
+                        .filter(each -> built.contains(each.name()))
+                        .map(ServiceSpec::image)
+                        .collect(Collectors.toSet());
+        return whole.steps().stream()
+                .filter(step ->
+                        switch (step) {
+                            case StackStep.Keep _ -> false;
+                            case StackStep.BuildImage build ->
+                                    images.contains(build.build().image());
+                            case StackStep.Await wait ->
+                                    deployed.contains(wait.dependency().service())
+                                            && deployed.stream()
+                                                    .anyMatch(each ->
+                                                            spec.dependencies(each)
+                                                                    .contains(wait.dependency()));
+                            case StackStep.RerunJob rerun -> deployed.contains(rerun.job().name());
+                            case StackStep.RemoveService removal ->
+                                    deployed.contains(removal.name())
+                                            || !spec.services().containsKey(removal.name());
+                            case StackStep.Claim claim ->
+                                    claim.group().serviceNames().stream().anyMatch(built::contains);
+                            // the services that are left out may still need them
+                            case StackStep.RemoveFile _, StackStep.ReleaseClaim _ -> false;
+                            default ->
+                                    step.deployed()
+                                            .map(each -> deployed.contains(each.name()))
+                                            .orElse(true);
+                        })
+                .toList();
+    }
+}
