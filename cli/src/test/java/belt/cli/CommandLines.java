@@ -104,6 +104,9 @@ final class CommandLines {
                     stack ps old
                     stack services old
                     stack config -c shop.yaml
+                    compose config -f shop.yaml
+                    compose ps -p old
+                    compose logs -p old
                     machine active
                     machine config node1
                     machine env node1
@@ -189,6 +192,9 @@ final class CommandLines {
                     stack deploy --detach -c shop.yaml --prune old
                     stack rollback --detach old
                     stack rm old
+                    compose up -d -f shop.yaml -p shop
+                    compose restart -p old
+                    compose down -p old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1
                     machine create -d fake --bare box
@@ -240,6 +246,8 @@ final class CommandLines {
                     op attach 7
                     exec web sh
                     port-forward web 80
+                    compose exec web sh
+                    compose run web sh
                     scp play.yaml node1:play.yaml
                     ssh node1 reboot
                     machine ssh node1 reboot

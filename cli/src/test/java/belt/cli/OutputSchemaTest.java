@@ -31,7 +31,12 @@ class OutputSchemaTest {
 
     /// They print documents whose form Docker or Ansible defines.
     private static final Set<String> FOREIGN =
-            Set.of("node inspect", "service inspect", "stack config", "inventory");
+            Set.of(
+                    "node inspect",
+                    "service inspect",
+                    "stack config",
+                    "compose config",
+                    "inventory");
 
     /// Documents of the Docker API.
     private static final Set<String> SPECS = Set.of("before", "after");

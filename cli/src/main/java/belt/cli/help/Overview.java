@@ -27,7 +27,8 @@ public record Overview(Tree tree, Io io) {
               down        Remove that cluster with all its machines
 
             run applications
-              stack       Deploy compose files
+              compose     Run a Docker Compose project
+              stack       Deploy compose files as Docker Swarm does
               service     Create, scale and update single services
               secret      Give services passwords and keys
               config      Give services files

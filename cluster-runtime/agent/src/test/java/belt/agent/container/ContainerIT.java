@@ -25,6 +25,7 @@ import belt.model.PublishMode;
 import belt.model.Resources;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
+import belt.model.TaskOption;
 import belt.model.TaskRuntime;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
@@ -171,6 +172,56 @@ class ContainerIT {
         node.run(task, shell("exit 0"));
 
         assertThat(node.await(task, TaskState.COMPLETE).message()).isEqualTo("finished");
+    }
+
+    @Test
+    void aClientStartsItsContainerAndGetsAllOfItsStreams() throws Exception {
+        ServiceSpec spec = shell("cat; echo $WHO").changeContainer(each -> each.openStdin(true));
+        node.run(task, TaskOption.LITERAL_ENV.addTo(TaskOption.CLIENT_START.addTo(spec)));
+        node.await(task, TaskState.STARTING);
+        assertThat(
+                        docker().docker(
+                                        "inspect",
+                                        "-f",
+                                        "{{.State.Status}} {{.Config.StdinOnce}}",
+                                        "web.1." + task))
+                .startsWith("created true");
+        assertThat(docker().docker("start", "-ai", "web.1." + task))
+                .startsWith("{{.Service.Name}}");
+        node.await(task, TaskState.COMPLETE);
+    }
+
+    @Test
+    void anUnhealthyContainerCanBeKept() throws Exception {
+        var check =
+                new Healthcheck(
+                        List.of("CMD-SHELL", "echo >> /tmp/checks; false"),
+                        Duration.ofMillis(100),
+                        Duration.ofSeconds(5),
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        1);
+        ServiceSpec spec =
+                Specs.withHealth(
+                        shell(
+                                "trap 'exit 9' TERM; until [ \"$(busybox wc -l < /tmp/checks)\" -gt 5 ]; do sleep 0.05; done"),
+                        check);
+        node.run(
+                task,
+                TaskOption.RESUME.addTo(
+                        TaskOption.KEEP_UNHEALTHY.addTo(TaskOption.START_UNCHECKED.addTo(spec))));
+        node.await(task, TaskState.COMPLETE);
+    }
+
+    @Test
+    void aCleanStopWithTheEngineIsNotACompletion() throws Exception {
+        node.run(
+                task,
+                TaskOption.RESUME.addTo(shell("trap 'exit 0' TERM; echo ready; sleep 60 & wait")));
+        node.await(task, TaskState.RUNNING);
+        Wait.until("the handler is installed", () -> log().contains("ready"));
+        docker().restart();
+        assertThat(node.await(task, TaskState.FAILED).exited()).isFalse();
     }
 
     @Test

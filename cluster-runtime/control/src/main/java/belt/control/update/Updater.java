@@ -11,9 +11,12 @@ import belt.control.update.UpdateRun.Worker;
 import belt.model.Availability;
 import belt.model.FailureAction;
 import belt.model.Node;
+import belt.model.RestartCondition;
 import belt.model.Service;
 import belt.model.ServiceId;
+import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.UpdateStatus.State;
@@ -263,7 +266,7 @@ public final class Updater {
     private void lookForFailures(ServiceSlots slots, UpdateRun run, Slot slot) {
         for (Task task : slot.tasks()) {
             boolean byItself =
-                    task.state() == TaskState.COMPLETE
+                    (task.state() == TaskState.COMPLETE && !mayComplete(slots.service().spec()))
                             || task.state() == TaskState.FAILED
                             || task.state() == TaskState.REJECTED;
             if (byItself
@@ -274,6 +277,12 @@ public final class Updater {
                 stop(slots.service(), run, task);
             }
         }
+    }
+
+    /// Whether this can be a one-shot service of a Compose project.
+    private static boolean mayComplete(ServiceSpec spec) {
+        return TaskOption.RESUME.isSet(spec.container())
+                && spec.task().restart().conditionOrDefault() != RestartCondition.ANY;
     }
 
     private void stop(Service service, UpdateRun run, Task failed) {

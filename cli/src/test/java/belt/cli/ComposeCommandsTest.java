@@ -1,0 +1,196 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ServiceSummary;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.daemon.testkit.TestCluster;
+/// `belt compose` against a cluster in this process.
+import belt.model.Mount;
+import belt.model.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ComposeCommandsTest {
+    @TempDir private Path root;
+    private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+    private TestCluster cluster;
+
+    @BeforeEach
+    void begin() throws IOException {
+        folder = Files.createDirectory(root.resolve("Shop"));
+        world = ServedWorld.in(folder, 1);
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "30s");
+        cluster = world.served().nodes();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void write(String services) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "volumes: {data: {}}\nservices:\n" + services.indent(2));
+    }
+
+    private String compose(int exit, String line) {
+        run.belt(exit, ("compose " + line).split(" "));
+        return run.out;
+    }
+
+    private List<FakeTask> tasks(String key) {
+        return cluster.tasks().all().stream().filter(FakeTask.ofService("shop_" + key)).toList();
+    }
+
+    private List<String> services() {
+        return cluster.api().services().list().stream().map(ServiceSummary::name).sorted().toList();
+    }
+
+    private void awaitStatus(String key, String status) {
+        Await.until(
+                key + " is " + status,
+                () -> compose(0, "ps -a --format {{.Status}} " + key).strip(),
+                status::equals);
+    }
+
+    @Test
+    void deploysOnlyTheSelectedServices() throws IOException {
+        write(
+                """
+                web: {image: hello, depends_on: [db], environment: {FORMAT: "{{range .}}"}}
+                db: {image: hello}
+                cron: {image: hello}
+                tool: {image: hello, profiles: [tools]}
+                """);
+        compose(0, "up -d --no-deps web");
+        assertThat(services()).containsExactly("shop_web");
+        compose(0, "up --wait web tool");
+        assertThat(compose(0, "ps --services").lines()).containsExactly("db", "tool", "web");
+        compose(0, "up -d");
+        assertThat(compose(0, "up -d --remove-orphans")).isEqualTo("nothing to do\n");
+        assertThat(compose(0, "-f compose.yaml logs -n 1 --no-log-prefix db")).isEqualTo("world\n");
+
+        compose(0, "up -d --force-recreate web");
+        compose(0, "restart web");
+        assertThat(tasks("web")).hasSize(3);
+        assertThat(tasks("db")).hasSize(1);
+        compose(5, "up -d wbe");
+        assertThat(run.err).contains("project shop has no service 'wbe'", "web");
+
+        write("web: {image: hello}\ntool: {image: hello, profiles: [tools]}");
+        compose(0, "up -d");
+        assertThat(run.err).contains("shop_cron", "--remove-orphans");
+        compose(0, "up -d --remove-orphans");
+        compose(0, "down");
+        assertThat(services()).containsExactly("shop_tool");
+        compose(0, "-p shop down");
+        assertThat(compose(0, "down")).isEqualTo("nothing to do\n");
+        assertThat(services()).isEmpty();
+    }
+
+    @Test
+    void withoutARestartPolicyAnExitIsFinalButADrainIsNot() throws IOException {
+        write("web: {image: hello}\nonce: {image: hello}\ncrash: {image: hello, restart: 'no'}");
+        cluster.tasks().exit(FakeTask.ofService("shop_once"), 0);
+        compose(0, "up -d");
+        tasks("crash").getFirst().exit(3);
+        awaitStatus("crash", "exited (3)");
+        awaitStatus("once", "exited (0)");
+
+        cluster.addWorker();
+        run.belt(0, "node", "update", "-y", "--availability", "drain", "node1");
+        Await.until(
+                "web has moved",
+                () -> tasks("web"),
+                all -> all.size() == 2 && all.getLast().isRunning());
+        awaitStatus("web", "running");
+        assertThat(tasks("crash")).hasSize(1);
+        assertThat(tasks("once")).hasSize(1);
+
+        compose(0, "up -d");
+        assertThat(tasks("crash")).hasSize(2);
+        assertThat(tasks("once")).hasSize(2);
+        assertThat(tasks("web")).hasSize(2);
+
+        // the replacement may have started before its dependencies
+        tasks("web").getLast().exit(1);
+        Await.until("web is retried", () -> tasks("web"), all -> all.size() == 3);
+    }
+
+    @Test
+    void aFailedMigrationHoldsBackItsDependents() throws IOException {
+        write(
+                "migrate: {image: hello}\nweb: {image: hello, depends_on: {migrate: {condition: service_completed_successfully}}}");
+        FakeTasks.Rule failing = cluster.tasks().exit(FakeTask.ofService("shop_migrate"), 1);
+        compose(1, "up -d");
+        assertThat(services()).containsExactly("shop_migrate");
+        failing.lift();
+        cluster.tasks().exit(_ -> true, 0);
+        assertThat(compose(0, "up")).contains("shop_web.1", "world");
+        compose(0, "up -d");
+        assertThat(tasks("migrate")).hasSize(3);
+    }
+
+    @Test
+    void execAndRunPassOnTheirCommandAndExitCode() throws IOException {
+        Path docker = Files.writeString(root.resolve("docker"), "#!/bin/sh\necho \"$*\"; exit 4\n");
+        assertThat(docker.toFile().setExecutable(true)).isTrue();
+        run.env.put("PATH", root.toString());
+        write(
+                """
+                web: {image: hello, depends_on: [db], environment: {A: a, B: b}, ports: ["8080:80"]}
+                db: {image: hello, volumes: ["data:/data", /cache]}
+                """);
+        assertThat(compose(4, "run --rm -T -e A=other web ls -l")).matches("start -ai \\w{64}\n");
+        assertThat(services()).containsExactly("shop_db");
+        ServiceSpec job = cluster.tasks().all().getLast().spec();
+        assertThat(job.env()).containsExactly("A=other", "B=b");
+        assertThat(job.container().args()).containsExactly("ls", "-l");
+        assertThat(job.ports()).isEmpty();
+        assertThat(job.task().networks()).singleElement().matches(each -> each.aliases().isEmpty());
+
+        compose(4, "run db");
+        assertThat(cluster.tasks().all().getLast().spec().container().mounts())
+                .extracting(Mount::source)
+                .containsExactlyInAnyOrder("shop_data", "");
+        assertThat(compose(4, "exec -T -u me -w /tmp -e A=b db ls -f"))
+                .matches("exec -i -e A=b -u me -w /tmp \\w{64} ls -f\n");
+        compose(5, "exec --index 2 db ls");
+        compose(2, "run -v /a:/b db");
+        compose(0, "down");
+        assertThat(services()).isEmpty();
+    }
+
+    @Test
+    void volumesSurviveAChangeOfToolAndDown() throws IOException {
+        write("db: {image: hello, volumes: ['data:/data', /cache]}");
+        run.belt(0, "stack", "deploy", "-d", "old");
+        cluster.awaitRunning("old_db", 1);
+        assertThat(run.run("compose", "up", "-d")).isNotZero();
+        assertThat(run.err).contains("deployed as stack old");
+
+        Files.writeString(folder.resolve(".env"), "COMPOSE_PROJECT_NAME=old\n");
+        compose(0, "up -d");
+        List<String> volumes = cluster.api().services().require("old_db").spec().claims(1);
+        assertThat(volumes).hasSize(2).contains("old_data");
+        compose(10, "down -v -y");
+        assertThat(services()).containsExactly("old_db");
+        compose(0, "down");
+        assertThat(compose(0, "down -v --plan")).contains(volumes);
+        compose(0, "up -d");
+        assertThat(cluster.api().services().require("old_db").spec().claims(1)).isEqualTo(volumes);
+    }
+}
