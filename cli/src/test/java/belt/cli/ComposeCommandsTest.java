@@ -7,7 +7,6 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
-/// `belt compose` against a cluster in this process.
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// `belt compose` against a cluster in this process.
 class ComposeCommandsTest {
     @TempDir private Path root;
     private Path folder;

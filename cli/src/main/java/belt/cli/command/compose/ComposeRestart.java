@@ -51,6 +51,13 @@ final class ComposeRestart implements Command {
                         // dependencies were created first
                         .sorted(Comparator.comparing(ServiceSummary::createdAt))
                         .toList();
+        if (services.stream()
+                .flatMap(each -> each.spec().container().projectMounts().stream())
+                .anyMatch(mount -> !mount.seedOnly())) {
+            call.out()
+                    .warn(
+                            "a restart does not send edited files of bind mounts; belt compose up -d does");
+        }
         Forecast forecast = Forecast.of(manager);
         services.forEach(each -> forecast.changeService(each.id(), ServiceSpec::forceUpdated));
         return Execution.of(

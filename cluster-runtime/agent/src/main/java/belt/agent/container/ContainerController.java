@@ -79,6 +79,15 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     @Override
     public Observation prepare() throws InterruptedException {
+        Observation created = create();
+        if (has(TaskOption.CLIENT_START)) {
+            // the client may start the container as soon as the task is starting
+            prepareStart(require().id());
+        }
+        return created;
+    }
+
+    private Observation create() throws InterruptedException {
         Optional<String> pullFailure =
                 images.ensure(work.spec().task().container().image(), work.spec().registryAuth());
         NewContainer wanted = wanted();
@@ -182,18 +191,22 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         watching = true;
     }
 
-    private void startWithin(String id) throws InterruptedException {
+    private void prepareStart(String id) throws InterruptedException {
         files(); // the files are gone if the machine rebooted after the container was created
         if (projectFiles != null) {
             projectFiles.update(work.spec().container(), work.task().serviceId().value());
         }
         writeNameFiles(id);
         hostPorts(); // a port in use fails the task before it runs
+    }
+
+    private void startWithin(String id) throws InterruptedException {
         made = null; // if this attempt is repeated, only the engine knows its progress
         outages = watch.outages();
         if (has(TaskOption.CLIENT_START)) {
             awaitClient();
         } else {
+            prepareStart(id);
             startLimiter.within(() -> startOnce(id));
         }
     }

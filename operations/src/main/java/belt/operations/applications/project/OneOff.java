@@ -89,8 +89,10 @@ public record OneOff(
                         null,
                         null,
                         ports ? service.endpoint() : null);
-        if (!ports) { job = job.withPrivatePorts(List.of()); }
-job = TaskOption.LITERAL_ENV.addTo(TaskOption.START_UNCHECKED.addTo(job));
+        if (!ports) {
+            job = job.withPrivatePorts(List.of());
+        }
+        job = TaskOption.LITERAL_ENV.addTo(TaskOption.START_UNCHECKED.addTo(job));
         return attached ? TaskOption.CLIENT_START.addTo(job) : job;
     }
 }
