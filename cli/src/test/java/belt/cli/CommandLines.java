@@ -192,8 +192,6 @@ final class CommandLines {
                     stack deploy --detach -c shop.yaml --prune old
                     stack rollback --detach old
                     stack rm old
-                    compose up -d -f shop.yaml -p shop
-                    compose restart -p old
                     compose down -p old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1
@@ -217,6 +215,8 @@ final class CommandLines {
                     up new.yaml
                     up demo.yaml
                     up app.yaml
+                    compose up -d -f shop.yaml -p shop
+                    compose restart -p old
                     create 512mb --join worker web9
                     play play.yaml node1
                     node accept node3

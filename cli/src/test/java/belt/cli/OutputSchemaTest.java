@@ -27,7 +27,7 @@ class OutputSchemaTest {
 
     /// They print text that another program defines or reads, or one object after another.
     private static final Pattern TEXT =
-            Pattern.compile("machine .*|completion|manual|help|logs|service logs|events");
+            Pattern.compile("machine .*|completion|manual|help|logs|(service|compose) logs|events");
 
     /// They print documents whose form Docker or Ansible defines.
     private static final Set<String> FOREIGN =
