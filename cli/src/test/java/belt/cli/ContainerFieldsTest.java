@@ -62,7 +62,7 @@ class ContainerFieldsTest {
                     new Sample("env", List.of("A=1"), "environment: [A=1]", "--env A=1"),
                     new Sample("dir", "/srv", "working_dir: /srv", "--workdir /srv"),
                     new Sample("user", "app", "user: app", "--user app"),
-                    new Sample("groups", List.of("audio"), null, "--group audio"),
+                    new Sample("groups", List.of("audio"), "group_add: [audio]", "--group audio"),
                     new Sample("tty", true, "tty: true", "--tty"),
                     new Sample("openStdin", true, "stdin_open: true", null),
                     new Sample("readOnly", true, "read_only: true", "--read-only"),
@@ -135,24 +135,28 @@ class ContainerFieldsTest {
                     new Sample(
                             "privileges",
                             new Privileges(true, "", "", "", Privileges.NONE.selinux()),
-                            null,
+                            "security_opt: ['no-new-privileges:true']",
                             null),
-                    new Sample("domainname", "lan", null, "--domainname lan"),
-                    new Sample("privileged", true, null, "--privileged"),
-                    new Sample("pidMode", "host", null, "--pid host"),
-                    new Sample("ipcMode", "host", null, "--ipc host"),
+                    new Sample("domainname", "lan", "domainname: lan", "--domainname lan"),
+                    new Sample("privileged", true, "privileged: true", "--privileged"),
+                    new Sample("pidMode", "host", "pid: host", "--pid host"),
+                    new Sample("ipcMode", "host", "ipc: host", "--ipc host"),
                     new Sample(
                             "devices",
                             List.of(new Device("/dev/a", "/dev/a", "r")),
-                            null,
+                            "devices: ['/dev/a:r']",
                             "--device /dev/a:r"),
                     new Sample(
                             "deviceRequests",
                             List.of(DeviceRequest.gpus(DeviceRequest.ALL)),
-                            null,
+                            "gpus: all",
                             "--gpus all"),
-                    new Sample("ociRuntime", "nvidia", null, "--oci-runtime nvidia"),
-                    new Sample("selinuxRelabel", Map.of("/data", "Z"), null, null),
+                    new Sample("ociRuntime", "nvidia", "runtime: nvidia", "--oci-runtime nvidia"),
+                    new Sample(
+                            "selinuxRelabel",
+                            Map.of("/data", "Z"),
+                            "volumes: ['/etc/ssl:/data:Z']",
+                            null),
                     new Sample(
                             "projectMounts",
                             List.of(new ProjectMount("./html", "files", true)),
@@ -220,7 +224,9 @@ class ContainerFieldsTest {
                                             .contains('`' + member + '`'));
                 }
                 places.put("ServiceField", () -> diff(service));
-                places.put("ServiceKeys or ContainerConverter", () -> compose(world, sample));
+                places.put(
+                        "ServiceKeys, ComposeOnlyKeys or ContainerConverter",
+                        () -> compose(world, sample));
                 places.put("ServiceFlags or ServiceLists", () -> flags(world, sample));
                 if (!CONVERTED_BY_AGENT.contains(sample.component())) {
                     places.put(
@@ -293,7 +299,12 @@ class ContainerFieldsTest {
                     %s
                 """
                         .formatted(sample.component(), sample.compose()));
-        world.run().belt(0, "stack", "deploy", "-d", "-c", "app.yaml", "app");
+        String command =
+                Set.of("labels", "mounts", "secrets", "configs").contains(sample.component())
+                        ? "stack deploy -d -c app.yaml app" // Compose adds its own defaults to
+                                                            // these
+                        : "compose up -d -f app.yaml -p app";
+        world.run().belt(0, command.split(" "));
         assertStored(world, "app_" + sample.component(), sample);
     }
 

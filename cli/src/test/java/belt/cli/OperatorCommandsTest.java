@@ -111,4 +111,18 @@ class OperatorCommandsTest {
         ci.belt(0, "volume", "ls");
         assertThat(ci.out).doesNotContain("shop_data");
     }
+
+    @Test
+    void aProjectWithHostAccessIsRejectedBeforeAnythingIsCreated() throws Exception {
+        Path file =
+                Files.writeString(
+                        folder.resolve("compose.yaml"),
+                        "services: {app: {image: hello}, vpn: {image: hello, privileged: true}}");
+        BeltRun ci = operator("ci", "deploy");
+
+        ci.belt(4, "compose", "up", "-d", "-p", "home", "-f", file.toString());
+
+        assertThat(ci.err).contains("needs the role admin", "have host access: home_vpn");
+        assertThat(served.nodes().api().services().list()).isEmpty();
+    }
 }

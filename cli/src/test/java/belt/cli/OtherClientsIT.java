@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.TestNode;
+import belt.model.ContainerSpec;
+import belt.model.HostAccess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,7 @@ class OtherClientsIT {
         theSameFileChangesNothing();
         dockerPyKeepsLabels();
         labelsCanBeRemoved();
+        containerSettingsSurviveAnUpdate();
         anOlderBeltKeepsDefaultClaims();
 
         Files.writeString(
@@ -104,6 +107,19 @@ class OtherClientsIT {
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");
         assertThat(cluster.api().services().require("shop_web").spec().replicas()).isEqualTo(2);
         assertThat(labels("shop_db")).containsEntry("belt.claims", "shop_data,more");
+    }
+
+    private void containerSettingsSurviveAnUpdate() throws Exception {
+        cluster.belt(
+                "service create -d --name vpn --replicas 0 --privileged --device /dev/net/tun hello");
+
+        run("docker service update -d --user app vpn");
+
+        ContainerSpec container = cluster.api().services().require("vpn").spec().container();
+        assertThat(container.user()).isEqualTo("app");
+        assertThat(HostAccess.restricted(container))
+                .containsExactly("privileged", "device /dev/net/tun");
+        run("docker service rm vpn");
     }
 
     private void labelsCanBeRemoved() throws Exception {

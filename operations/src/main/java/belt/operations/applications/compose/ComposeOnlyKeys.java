@@ -8,8 +8,10 @@ import belt.model.ContainerSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The service keys that `docker compose` honours and `docker stack deploy` ignores. A stack must keep ignoring them: otherwise an
 /// unchanged file would restart its services, possibly with more privileges.
@@ -84,6 +86,21 @@ final class ComposeOnlyKeys {
                     key -> paths.add(new String[] {"networks", network, key}));
         }
         return paths.stream().filter(service::has).toList();
+    }
+
+    /// Tells the operator of a stack which of the ignored keys a Compose project would honour.
+    static Optional<String> findHint(Set<String> ignored) {
+        String keys =
+                ignored.stream()
+                        .filter(SHAPES::containsKey)
+                        .filter(key -> !Set.of("expose", "external_links").contains(key))
+                        .collect(Collectors.joining(", "));
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "to apply "
+                                + keys
+                                + ", deploy with belt compose up, or with project: in belt.yaml");
     }
 
     /// Removes them from a service of a stack.

@@ -171,6 +171,7 @@ public final class ComposeReader {
                 notices,
                 stack ? "a stack does without " : "these keys are ignored: ",
                 findings.ignored());
+        ComposeOnlyKeys.findHint(findings.ignored()).ifPresent(notices::add);
         if (findings.ignored().contains("build")) {
             notices.add(
                     "a service that names an image is pulled; to have it built, write pull_policy: build");

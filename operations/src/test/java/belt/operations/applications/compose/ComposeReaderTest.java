@@ -193,6 +193,7 @@ class ComposeReaderTest {
                                 .notices())
                 .containsExactly(
                         "a stack does without build, container_name, networks.default.ipv4_address",
+                        "to apply container_name, deploy with belt compose up, or with project: in belt.yaml",
                         "a service that names an image is pulled; to have it built, write pull_policy: build",
                         "a does not wait for b, which is not among the services");
     }
