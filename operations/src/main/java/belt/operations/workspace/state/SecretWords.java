@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Removes secrets from the words of a command line before they are shown again. They should not be typed there; Docker
 /// Machine's users did so for years, and `access-token=…` with `--define` is refused only after it was typed.
@@ -29,6 +30,15 @@ public final class SecretWords {
     private static final List<String> PLACES = List.of("env:", "file:", "command:", "keyring:");
 
     private static final Set<String> VARIABLES = Set.of("--env", "--env-add", "--extra-vars");
+
+    /// The start of a driver's options in `--mount`, in `--opt` and in a plan.
+    private static final Pattern DRIVER_OPTIONS =
+            Pattern.compile("volume-opt=|driver_opts=|^(--opt=)?o=");
+
+    /// A secret among them. CIFS doubles a comma that is part of the password.
+    private static final Pattern SECRET_OPTION =
+            Pattern.compile(
+                    "(?i)([,=](?:[\\w.-]*[_.-])?(?:pass|passwd|password2?|passphrase|secret|token|key)=)(?:[^,]++|,,)++");
 
     private SecretWords() {}
 
@@ -72,7 +82,15 @@ public final class SecretWords {
                 equals > 0
                         && isSecret(word.substring(0, equals))
                         && PLACES.stream().noneMatch(value::startsWith);
-        return secret ? word.substring(0, equals + 1) + HIDDEN : withoutUrlPassword(word);
+        return secret
+                ? word.substring(0, equals + 1) + HIDDEN
+                : withoutUrlPassword(withoutDriverSecrets(word));
+    }
+
+    private static String withoutDriverSecrets(String word) {
+        return DRIVER_OPTIONS.matcher(word).find()
+                ? SECRET_OPTION.matcher(word).replaceAll("$1" + HIDDEN)
+                : word;
     }
 
     /// `https://user:…@host`, and InfluxDB's `?p=…`.
