@@ -12,8 +12,13 @@ import belt.model.Availability;
 import belt.model.LocalVolume;
 import belt.model.NodeDescription;
 import belt.model.NodeVolumes;
+import belt.operations.machines.creation.ClusterLedger;
+import belt.operations.machines.creation.Creation;
+import belt.operations.workspace.state.Journal;
+import belt.operations.workspace.state.Workspace;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -137,6 +142,47 @@ class GroupsTest {
         awaitLater("drains and removes pool2");
         awaitPool("pool1");
         assertThat(cluster.tasks().values()).containsExactly("pool1", "pool1");
+    }
+
+    @Test
+    void finishesTheMachinesOfAnInterruptedOrderButBuysNoOthers() {
+        cluster.storePool(1, 1);
+        join("pool1");
+        var ledger =
+                ClusterLedger.of(
+                        Workspace.find(cluster.folder()).require("demo"), controller.clock);
+        List<Journal.Entry> journal = ledger.journal().entries();
+        String order =
+                journal.stream()
+                        .filter(line -> line.subject().equals("pool1"))
+                        .findFirst()
+                        .orElseThrow()
+                        .operation();
+        // The same order, as left by a controller that wanted pool2 as well.
+        for (Journal.Entry line : journal) {
+            if (line.operation().equals(order) && !List.of("made", "end").contains(line.event())) {
+                var details = new HashMap<>(line.details());
+                details.replace("command", "autoscale");
+                if (!line.event().equals("requested")) {
+                    details.replace("names", "pool1,pool2");
+                }
+                ledger.append(
+                        List.of(
+                                new Journal.Entry(
+                                        Instant.now(),
+                                        "interrupted",
+                                        line.event(),
+                                        line.subject(),
+                                        details)));
+            }
+        }
+        assertThat(Creation.unfinished(ledger, controller.clock).getFirst().names())
+                .containsExactly("pool1", "pool2");
+        running.start();
+        awaitLabelled("pool1");
+        assertThat(controller.errSoFar()).doesNotContain("failed");
+        assertThat(Creation.unfinished(ledger, controller.clock)).isEmpty();
+        assertThat(guests.boots()).containsExactly("pool1");
     }
 
     @Test

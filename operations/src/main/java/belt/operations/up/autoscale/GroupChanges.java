@@ -1,6 +1,5 @@
 package belt.operations.up.autoscale;
 
-import belt.client.ClaimSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
@@ -108,17 +107,22 @@ public final class GroupChanges {
         return !open(group).isEmpty();
     }
 
+    /// Finishes the machines that were bought and cancels the others. The next round orders what is still needed, within the current settings, bounds and budget.
     void resume(Group group) throws InterruptedException {
         for (Creation creation : open(group)) {
             // A machine may have joined, got data and lost its node record in the meantime.
-            List<String> withClaims =
-                    apis.manager().client().volumes().claims().stream()
-                            .map(ClaimSummary::hostname)
-                            .filter(creation.request().names()::contains)
-                            .toList();
-            undoingFailures(
-                    group, withClaims, () -> finish(creations.get().resume(creation), joins.get()));
+            undoingFailures(group, members.withClaims(), () -> finishBought(creation));
             loadHello(creation.request().names());
+        }
+    }
+
+    private void finishBought(Creation creation) throws InterruptedException {
+        CreationOperations operations = creations.get();
+        operations.cancel(creation, creation.names());
+        if (creation.ended()) {
+            joins.get().revoke(creation.tokens());
+        } else {
+            finish(operations.resume(creation), joins.get());
         }
     }
 
@@ -140,7 +144,8 @@ public final class GroupChanges {
             for (Creation creation : open(group)) {
                 Set<String> joined =
                         Stream.concat(
-                                        spared.stream(),
+                                        spared.stream()
+                                                .filter(creation.request().names()::contains),
                                         members
                                                 .names(members.nodes(creation.request().names()))
                                                 .stream())

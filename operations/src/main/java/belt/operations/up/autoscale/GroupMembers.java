@@ -1,5 +1,6 @@
 package belt.operations.up.autoscale;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.Fanout;
@@ -30,6 +31,20 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
     /// The names of the machines of these nodes.
     List<String> names(List<NodeSummary> nodes) {
         return nodes.stream().map(apis.machineNodes(nodes)::nameOf).toList();
+    }
+
+    /// The names of machines that may hold a claimed volume, even if their node record is gone.
+    List<String> withClaims() throws InterruptedException {
+        List<ClaimSummary> claims = apis.manager().client().volumes().claims();
+        List<Machine> machines = cluster.inventory().machines();
+        Map<String, String> ids = cluster.inventory().nodeIds().of(machines);
+        return claims.stream()
+                .flatMap(claim ->
+                        Stream.concat(
+                                Stream.of(claim.hostname()),
+                                ids.keySet().stream()
+                                        .filter(name -> claim.nodeId().equals(ids.get(name)))))
+                .toList();
     }
 
     List<Machine> machines(List<String> names) {
