@@ -6,6 +6,8 @@ import belt.client.NodeClient;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.Availability;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /// An unrelated host has joined under the name of one of the inventory's machines.
@@ -36,6 +38,20 @@ class SameNameNodesTest {
 
             // Whoever removes one of them probably does not mean the machine's node.
             assertThat(cluster.belt(2, "node rm --force node2").err).contains(own, other);
+        }
+    }
+
+    @Test
+    void upRecordsTheIdsThatAnOlderVersionLeftOut() throws Exception {
+        try (HostedCluster cluster = HostedCluster.startAlone()) {
+            Path ids = Files.writeString(cluster.folder().resolve(".belt/demo/became-nodes"), "");
+            Files.writeString(
+                    cluster.folder().resolve("belt.yaml"),
+                    "cluster: demo\nprovider: hosted\nmachines: [{name: node1, size: 512mb, role: manager}]\n");
+            cluster.belt("up --plan");
+            assertThat(ids).isEmptyFile();
+            cluster.belt("up");
+            assertThat(ids).content().contains(" node1 " + cluster.node("node1").id());
         }
     }
 

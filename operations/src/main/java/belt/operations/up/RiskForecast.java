@@ -13,6 +13,7 @@ import belt.operations.machines.node.ManagerSearch;
 import belt.operations.membership.member.Outage;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.workspace.state.ClusterState;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,11 @@ record RiskForecast(
             return UpRisks.NONE;
         }
         ClusterClient client = apis.manager().client();
-        List<NodeSummary> nodes = client.nodes().list();
+        MachineNodes nodes = MachineNodes.of(cluster, client.nodes().list());
         Forecast forecast = Forecast.of(client).reassigningClaims();
         changeServices(forecast, steps, stacks);
         changeNodes(forecast, steps, nodes);
-        return new UpRisks(forecast.result(), quorumLoss(steps, MachineNodes.of(cluster, nodes)));
+        return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
     }
 
     /// No manager has answered: there is no cluster yet, or the machines to remove are its silent managers.
@@ -72,8 +73,7 @@ record RiskForecast(
         stacks.forEach(stack -> stack.applyTo(forecast));
     }
 
-    private static void changeNodes(
-            Forecast forecast, List<UpStep> steps, List<NodeSummary> nodes) {
+    private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {
         Map<String, Map<String, String>> labels =
                 only(UpStep.SetLabels.class, steps)
                         .collect(
@@ -93,12 +93,13 @@ record RiskForecast(
                             forecast.join(
                                     name, join.manager(), labels.getOrDefault(name, Map.of()), 0));
         }
-        for (NodeSummary node : nodes) {
+        var labelsById = new HashMap<String, Map<String, String>>();
+        labels.forEach((name, wanted) ->
+                nodes.find(name).ifPresent(node -> labelsById.put(node.id(), wanted)));
+        for (NodeSummary node : nodes.all()) {
             NodeSpec spec = node.spec();
-            if (labels.containsKey(node.hostname())) {
-                spec =
-                        spec.withLabels(
-                                AppliedNode.merge(spec.labels(), labels.get(node.hostname())));
+            if (labelsById.containsKey(node.id())) {
+                spec = spec.withLabels(AppliedNode.merge(spec.labels(), labelsById.get(node.id())));
             }
             if (roles.containsKey(node.id())) {
                 spec = spec.withRole(roles.get(node.id()) ? Role.MANAGER : Role.WORKER);
@@ -107,7 +108,7 @@ record RiskForecast(
                 forecast.change(node, spec);
             }
         }
-        forecast.remove(nodes.stream().filter(node -> removed.contains(node.id())).toList());
+        forecast.remove(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
     }
 
     /// Steps that bring managers come first; then the leader, which refuses a demotion that costs the quorum, has the last word.

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// Reads the current state.
@@ -49,15 +50,47 @@ public record StateReader(
                         .filter(Apis.Reached::manager)
                         .map(Apis.Reached::client)
                         .findFirst();
+        Optional<MachineNodes> mapping =
+                manager.map(client -> apis.machineNodes(client.nodes().list()));
+        if (save && mapping.isPresent()) {
+            recordMissingIds(mapping.get(), answering);
+        }
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
                 made(file, machines),
                 names,
                 outdated(answering),
                 withoutHello(file, hello, answering),
-                manager.map(client -> nodes(apis.machineNodes(client.nodes().list()), answering))
-                        .orElse(Map.of()),
+                mapping.map(each -> nodes(each, answering)).orElse(Map.of()),
                 manager.map(StateReader::services).orElse(Map.of()));
+    }
+
+    /// Older versions recorded no node ids. An id that was found by name is recorded once the machine confirms it.
+    private void recordMissingIds(MachineNodes mapping, List<Apis.Reached> answering)
+            throws InterruptedException {
+        Map<String, String> known =
+                cluster.inventory()
+                        .nodeIds()
+                        .of(answering.stream().map(Apis.Reached::machine).toList());
+        var jobs = new ArrayList<Fanout.Job<Boolean>>();
+        var confirmed = new ConcurrentHashMap<Machine, String>();
+        for (Apis.Reached each : answering) {
+            String name = each.machine().name();
+            String id = mapping.findOfMachine(name).map(NodeSummary::id).orElse("");
+            if (!id.isEmpty() && !id.equals(known.get(name))) {
+                jobs.add(
+                        new Fanout.Job<>(
+                                name,
+                                () -> {
+                                    if (id.equals(each.client().system().node().id())) {
+                                        confirmed.put(each.machine(), id);
+                                    }
+                                    return true;
+                                }));
+            }
+        }
+        new Fanout(MAX_PARALLEL).run(jobs);
+        apis.recordNodes(confirmed);
     }
 
     /// The names of machines that `up` made: those of the file, which it may finish, and others whose creation the journal

@@ -17,6 +17,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.provider.Machine;
 import java.util.List;
 
 /// `belt node promote` and `belt node demote`.
@@ -96,8 +97,9 @@ final class NodeRole implements Command {
         var rules =
                 new MachinesWiring(ClusterContext.of(call.invocation(), call.cluster()))
                         .managerRules();
+        List<Machine> machines = rules.machinesOf(node, client);
         if (up) {
-            rules.add(name, client);
+            rules.add(machines, client);
         }
         client.nodes().change(node.id(), spec -> spec.withRole(role()));
         if (up) {
@@ -106,7 +108,7 @@ final class NodeRole implements Command {
                             Result.of("node", name, "promoted"),
                             "Node " + name + " promoted to a manager in the swarm.");
         } else {
-            rules.remove(name, () -> Quorum.awaitDemotion(call, client, node));
+            rules.remove(machines, () -> Quorum.awaitDemotion(call, client, node));
             call.out()
                     .result(
                             Result.of("node", name, "demoted"),

@@ -21,6 +21,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.provider.Machine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,13 +89,17 @@ final class NodeUpdate implements Command {
                                                 ClusterContext.of(
                                                         call.invocation(), call.cluster()))
                                         .managerRules();
+                        List<Machine> machines =
+                                call.find(role).isPresent()
+                                        ? rules.machinesOf(node, manager.client())
+                                        : List.of();
                         if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
-                            rules.add(node.hostname(), manager.client());
+                            rules.add(machines, manager.client());
                         }
                         manager.client().nodes().change(node.id(), live -> changed(call, live));
                         if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
                             rules.remove(
-                                    node.hostname(),
+                                    machines,
                                     () -> Quorum.awaitDemotion(call, manager.client(), node));
                         }
                         call.out()

@@ -156,6 +156,15 @@ public final class MachineNodes {
         return Optional.ofNullable(byNodeId.get(node.id()));
     }
 
+    /// The machine that runs this node now.
+    public Optional<Machine> findCurrentMachine(NodeSummary node) {
+        return findMachine(node)
+                .filter(machine ->
+                        findOfMachine(machine.name())
+                                .filter(current -> current.id().equals(node.id()))
+                                .isPresent());
+    }
+
     /// @throws BeltException.NotFound if the inventory has none
     public Machine requireMachine(NodeSummary node) {
         return findMachine(node)

@@ -1,6 +1,7 @@
 package belt.operations.machines.firewall;
 
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.access.api.MachineNodes;
@@ -63,35 +64,36 @@ public final class ManagerRules {
         siteRules.admit(() -> names);
     }
 
-    /// The same for machines by their names.
-    public void add(String hostname, ClusterClient manager) throws InterruptedException {
-        add(named(hostname), manager);
+    /// The machine whose rules follow a node's role. Empty for a machine's former node and for an unrelated host with the same name.
+    /// Call it before a demotion, after which `manager` may no longer respond.
+    public List<Machine> machinesOf(NodeSummary node, ClusterClient manager) {
+        MachineNodes nodes =
+                MachineNodes.of(
+                        cluster,
+                        keptRules.providers().isEmpty() ? List.of() : manager.nodes().list());
+        return nodes.findCurrentMachine(node).stream().toList();
     }
 
     /// Removes the rules of a former manager, but only once it has left the quorum: until then the others need its
     /// vote.
     ///
     /// @param left waits until it has left, and tells whether it has
-    public void remove(String hostname, Deadline.Condition left) throws InterruptedException {
-        List<Machine> machines = named(hostname);
+    public void remove(List<Machine> machines, Deadline.Condition left)
+            throws InterruptedException {
         if (machines.isEmpty() || keptRules.providers().isEmpty()) {
             return;
         }
         if (!left.holds()) {
             out.warn(
-                    hostname
+                    machines.getFirst().name()
                             + " still takes part as a manager: its firewall rules stay; belt firewall apply sets them");
             return;
         }
         Set<String> ids = ids(machines);
         change(machines, (machine, now) -> now && !ids.contains(machine.id()));
-        siteRules.dismiss(hostname);
-    }
-
-    private List<Machine> named(String hostname) {
-        return cluster.inventory().machines().stream()
-                .filter(machine -> machine.name().equals(hostname))
-                .toList();
+        for (Machine machine : machines) {
+            siteRules.dismiss(machine.name());
+        }
     }
 
     private static Set<String> ids(Collection<Machine> machines) {

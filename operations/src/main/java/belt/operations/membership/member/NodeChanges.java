@@ -11,6 +11,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.machines.firewall.ManagerRules;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,15 +53,16 @@ public final class NodeChanges {
     public void setRole(String nodeId, boolean asManager) throws InterruptedException {
         Role role = asManager ? Role.MANAGER : Role.WORKER;
         NodeSummary node = require(nodeId);
+        List<Machine> machines = read(client -> rules.machinesOf(node, client));
         if (asManager) {
-            rules.add(node.hostname(), manager());
+            rules.add(machines, manager());
         }
         change(node, spec -> spec.withRole(role));
         settle(
                 node.hostname() + " is a " + Words.lower(role),
                 () -> manager().nodes().require(nodeId).manager() == asManager);
         if (!asManager) {
-            rules.remove(node.hostname(), () -> true);
+            rules.remove(machines, () -> true);
         }
     }
 

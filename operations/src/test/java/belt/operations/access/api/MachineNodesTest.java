@@ -69,6 +69,10 @@ class MachineNodesTest {
         NodeSummary next = node("next", 2, NodeState.READY, "192.168.0.1");
         assertThat(mapping("former", former, next).find("web")).contains(next);
         assertThat(mapping("former", next).find("web")).contains(next);
+        assertThat(mapping("former", former, next).findCurrentMachine(former)).isEmpty();
+        assertThat(mapping("former", former, next).findCurrentMachine(next))
+                .map(Machine::name)
+                .contains("web");
     }
 
     @Test
