@@ -62,10 +62,21 @@ class StackCommandsTest {
     }
 
     @Test
-    void whatTheClusterRefusesLeavesNothingBehind() throws IOException {
+    void anInvalidServiceIsRefusedBeforeAnythingIsCreated() throws IOException {
         Files.writeString(
                 folder.resolve("shop.yaml"),
                 "services: {api: {image: hello, deploy: {resources: {limits: {memory: 1k}}}}}\n");
+        run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
+        assertThat(run.err).contains("shop.yaml:1:17", "invalid memory value");
+        assertThat(history()).isEmpty();
+    }
+
+    @Test
+    void whatTheClusterRefusesLeavesNothingBehind() throws IOException {
+        // Only the leader knows how many tasks fit in its memory.
+        Files.writeString(
+                folder.resolve("shop.yaml"),
+                "services: {api: {image: hello, deploy: {replicas: 100000000}}}\n");
         run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
         assertThat(run.err).contains("rpc error", "what this run had made was taken away again");
         assertThat(history()).containsExactly("create shop_default", "remove shop_default");

@@ -1,6 +1,7 @@
 package belt.operations.diagnosis.doctor;
 
 import belt.client.NodeSummary;
+import belt.model.Reachability;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,7 @@ record ManagerCauses(List<String> leaderless, int answering, int members) {
         return nodes.stream()
                 .filter(node ->
                         node.standing() instanceof NodeSummary.Standing(_, var reach)
-                                && reach.equals("unreachable"))
+                                && reach == Reachability.UNREACHABLE)
                 .filter(node -> !explained.contains(node.hostname()))
                 .map(node ->
                         Finding.of(
