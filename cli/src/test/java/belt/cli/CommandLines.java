@@ -192,6 +192,7 @@ final class CommandLines {
                     stack deploy --detach -c shop.yaml --prune old
                     stack rollback --detach old
                     stack rm old
+                    compose rollback -d -p old
                     compose down -p old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1

@@ -265,4 +265,20 @@ class ReleasesTest {
         rollBack(10);
         assertThat(run.err).contains("too old", "belt upgrade");
     }
+
+    @Test
+    void aComposeProjectGetsItsRemovedOrphansBack() throws IOException {
+        for (String service : List.of("first", "second")) {
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    "services: {%s: {image: hello}}".formatted(service));
+            run.belt(0, "compose", "up", "-p", "shop", "-d", "--remove-orphans");
+        }
+        Files.delete(folder.resolve("compose.yaml"));
+        assertThat(history()).hasSize(2);
+        run.belt(0, "compose", "rollback", "-p", "shop", "-d", "-y");
+        assertThat(api.services().list())
+                .extracting(ServiceSummary::name)
+                .containsExactly("shop_first");
+    }
 }

@@ -17,6 +17,7 @@ public final class ComposeCommands implements Catalog {
                 "compose exec",
                 "compose run",
                 "compose restart",
+                "compose rollback",
                 "compose config");
     }
 
@@ -30,6 +31,7 @@ public final class ComposeCommands implements Catalog {
             case "compose exec" -> new ComposeExec();
             case "compose run" -> new ComposeRun();
             case "compose restart" -> new ComposeRestart();
+            case "compose rollback" -> new ComposeRollback();
             case "compose config" -> new ComposeConfig();
             default -> null;
         };

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public record OneOff(
         String name, UnaryOperator<ContainerSpec> overrides, boolean attached, boolean ports) {
     /// The label of such a job. Its value is the service's name.
-    public static final String LABEL = "belt.compose.run";
+    public static final String LABEL = StackSpec.ONE_OFF_LABEL;
 
     private static final Set<String> INHERITED =
             Set.of(

@@ -76,10 +76,10 @@ public record ProjectPlan(
                 step instanceof StackStep.Keep keep
                         && keep.kind().equals("service")
                         && !spec.services().containsKey(keep.name()));
-        // after the builds, so that a failed build changes nothing
+        // after the builds and the saved release, so that a failed build changes nothing
         int position = 0;
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i) instanceof StackStep.BuildImage) {
+            if (steps.get(i) instanceof StackStep.RecordRelease) {
                 position = i + 1;
             }
         }

@@ -30,9 +30,6 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
                     new Release(List.of(), List.of(), List.of(), List.of(), ""),
                     false);
 
-    /// The label of the containers of `belt compose run`.
-    private static final String ONE_OFF = "belt.compose.run";
-
     static ReleaseState read(ClusterClient manager, String stack, LiveStack live) {
         return of(
                 manager,
@@ -76,7 +73,7 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
     }
 
     private static boolean isOneOff(ServiceSpec spec) {
-        return spec.labels().containsKey(ONE_OFF);
+        return spec.labels().containsKey(StackSpec.ONE_OFF_LABEL);
     }
 
     static Optional<ServiceSpec> find(Stream<ServiceSpec> specs, String name) {

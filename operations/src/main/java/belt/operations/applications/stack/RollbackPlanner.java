@@ -7,6 +7,7 @@ import belt.core.ClaimLabel;
 import belt.model.FileKind;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.image.ClusterImage;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Plans the return of a stack to its previous release. The plan runs no job, and leaves volumes, claims and backups as they are.
@@ -92,6 +94,7 @@ public final class RollbackPlanner {
                                         ? new StackStep.RestoreService(creation)
                                         : step));
 
+        steps.addAll(filesLeftByJobs(wanted, excluded, steps));
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
         Relocation relocation = plan.relocation(manager);
@@ -126,6 +129,44 @@ public final class RollbackPlanner {
                 ? Optional.of(
                         new StackStep.Keep("job", service.name(), "stays: a rollback runs no job"))
                 : Optional.empty();
+    }
+
+    /// A writable bind gets its files when a task starts. If a job has brought newer ones and no service is restored, they stay.
+    private List<StackStep> filesLeftByJobs(
+            StackSpec wanted, Set<String> jobs, List<StackStep> steps) {
+        Set<String> refreshed =
+                steps.stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .flatMap(RollbackPlanner::sharedFiles)
+                        .map(ProjectMount::source)
+                        .collect(Collectors.toSet());
+        List<ProjectMount> ofJobs =
+                jobs.stream()
+                        .flatMap(job -> live.service(job).stream())
+                        .flatMap(job -> sharedFiles(job.spec()))
+                        .toList();
+        return wanted.services().values().stream()
+                .flatMap(RollbackPlanner::sharedFiles)
+                .filter(own ->
+                        !refreshed.contains(own.source())
+                                && ofJobs.stream()
+                                        .anyMatch(other ->
+                                                other.source().equals(own.source())
+                                                        && !other.equals(own)))
+                .map(ProjectMount::source)
+                .distinct()
+                .<StackStep>map(volume ->
+                        new StackStep.Keep(
+                                "volume",
+                                volume,
+                                "may keep the newer project files of a job: deploy the earlier files to replace them"))
+                .toList();
+    }
+
+    private static Stream<ProjectMount> sharedFiles(ServiceSpec spec) {
+        return spec.container().projectMounts().stream()
+                .filter(mount ->
+                        !mount.seedOnly() && new ServiceVolumes(spec).mounts(mount.source()));
     }
 
     private StackSpec restored(Release release) {

@@ -37,6 +37,9 @@ public record StackSpec(
     /// The service label with the image as written in the file.
     public static final String IMAGE_LABEL = "com.docker.stack.image";
 
+    /// The label of the jobs of `belt compose run`, which are not part of a release.
+    public static final String ONE_OFF_LABEL = "belt.compose.run";
+
     /// Objects that do not come from a compose file.
     public static StackSpec ofObjects(
             Map<String, NetworkSpec> networks, Map<String, ServiceSpec> services) {
