@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
@@ -45,11 +46,13 @@ class PortForwardTest {
                         "create",
                         "-d",
                         "--name",
-                        "db",
+                        "shop_db",
                         "--label",
                         FakeTask.PROCESS + "=" + ProcessHandle.current().pid(),
                         "hello");
         world.served().awaitRest();
+        Files.writeString(
+                folder.resolve("compose.yaml"), "{name: shop, services: {db: {image: hello}}}");
         forward = new BeltRun(folder);
         forward.env.putAll(world.run().env);
         threads.execute(
@@ -116,8 +119,8 @@ class PortForwardTest {
 
     @Test
     void aNewConnectionWaitsForTheNextTaskAndAClosedPortIsReported() throws Exception {
-        world.run().belt(1, "port-forward", "db", localPort + ":80");
-        assertThat(world.run().err).contains("cannot listen", "belt port-forward db 0:80");
+        world.run().belt(1, "port-forward", "shop_db", localPort + ":80");
+        assertThat(world.run().err).contains("cannot listen", "belt port-forward shop_db 0:80");
 
         int port = service.getLocalPort();
         service.close();
@@ -127,14 +130,14 @@ class PortForwardTest {
         Await.until(
                 "the refusal is reported",
                 forward::errSoFar,
-                text -> text.contains("cannot connect to port " + port + " of db"));
+                text -> text.contains("cannot connect to port " + port + " of shop_db"));
 
         service = new ServerSocket(port, 50, LOOPBACK);
         service.setSoTimeout(60_000);
-        world.run().belt(0, "service", "scale", "-d", "db=0");
+        world.run().belt(0, "service", "scale", "-d", "shop_db=0");
         world.served().awaitRest();
         try (Socket client = connect()) {
-            world.run().belt(0, "service", "scale", "-d", "db=1");
+            world.run().belt(0, "service", "scale", "-d", "shop_db=1");
             try (Socket peer = service.accept()) {
                 transfer(client, peer);
             }

@@ -5,8 +5,12 @@ import belt.cli.command.Command;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ServiceNames;
 import belt.cli.output.View;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.compose.ComposeFiles;
+import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.service.PortForwarder;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.service.TaskDialer;
@@ -39,6 +43,7 @@ final class PortForward implements Command {
                         "Listens on the loopback address until Ctrl-C. The TCP ports need not be published. New connections follow a task's replacement.")
                 .note(
                         "Needs the role deploy; admin for belt's own services, and for tasks with host access or on their node's network.")
+                .note("In the directory of a Compose project, its service names take precedence.")
                 .unrecorded();
     }
 
@@ -47,10 +52,11 @@ final class PortForward implements Command {
         List<Mapping> mappings = call.arguments().stream().skip(1).map(PortForward::parse).toList();
         Apis apis = call.apis();
         Optional<TaskName> slot = TaskName.find(call.argument(0));
+        ClusterClient manager = apis.manager().client();
+        String name = slot.map(TaskName::service).orElse(call.argument(0));
         String service =
-                ServiceNames.require(
-                                apis.manager().client(),
-                                slot.map(TaskName::service).orElse(call.argument(0)))
+                findInProject(call, manager, name)
+                        .orElseGet(() -> ServiceNames.require(manager, name))
                         .name();
         var dialer = new TaskDialer(apis, service, slot);
         dialer.check(mappings.getFirst().remote());
@@ -68,6 +74,22 @@ final class PortForward implements Command {
             call.io().out().flush();
             call.out().say("forwarding; press Ctrl-C to stop");
             throw forwarder.awaitFailure();
+        }
+    }
+
+    /// The service with this name in the Compose project of the working directory.
+    private static Optional<ServiceSummary> findInProject(
+            Call call, ClusterClient manager, String name) {
+        var environment = call.io().environment();
+        try {
+            return ComposeFiles.find(
+                            new ComposeFiles.Request(List.of(), Optional.empty(), List.of(), true),
+                            environment)
+                    .map(files -> new ProjectReader(files, environment).name())
+                    .flatMap(project -> manager.services().find(project + "_" + name));
+        } catch (BeltException.InvalidInput e) {
+            call.out().warn("ignoring the Compose project in this directory: " + e.getMessage());
+            return Optional.empty();
         }
     }
 
