@@ -16,7 +16,9 @@ import belt.core.ShellWords;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpecBuilder;
 import belt.operations.applications.project.OneOff;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -81,10 +83,16 @@ final class ComposeRun implements Command {
                         container -> override(call, container),
                         attached,
                         call.has(servicePorts));
+        StackPlan plan = deployment.project().oneOff(service, oneOff, !call.has(deploy.noDeps));
+        List<String> affected = OneOff.servicesWithOtherFiles(plan, deployment.project().live());
+        if (!affected.isEmpty()) {
+            call.out()
+                    .warn(
+                            "this also changes the files in the writable bind mounts of "
+                                    + Risks.named(affected));
+        }
         return deployment.execute(
-                call,
-                deployment.project().oneOff(service, oneOff, !call.has(deploy.noDeps)),
-                () -> attached ? attach(call, name) : detach(call, name));
+                call, plan, () -> attached ? attach(call, name) : detach(call, name));
     }
 
     private int attach(Call call, String job) throws InterruptedException {

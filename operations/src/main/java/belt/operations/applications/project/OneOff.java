@@ -1,9 +1,11 @@
 package belt.operations.applications.project;
 
+import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
+import belt.model.ProjectMount;
 import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
 import belt.model.ServiceMode;
@@ -11,6 +13,8 @@ import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.TaskSpec;
 import belt.operations.applications.compose.ProjectVolumes;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +44,31 @@ public record OneOff(
 
     public static boolean isOne(ServiceSpec spec) {
         return spec.labels().containsKey(LABEL);
+    }
+
+    /// The services that a plan does not update, although it writes other versions of the project's files to their volumes.
+    public static List<String> servicesWithOtherFiles(StackPlan plan, LiveStack live) {
+        List<ProjectMount> written =
+                plan.steps().stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .flatMap(spec -> spec.container().projectMounts().stream())
+                        .filter(mount ->
+                                !mount.seedOnly()
+                                        && mount.source().contains(ProjectMount.VOLUME_INFIX))
+                        .toList();
+        Set<String> volumes =
+                written.stream().map(ProjectMount::source).collect(Collectors.toSet());
+        return live.services().stream()
+                .filter(service ->
+                        !service.isJob()
+                                && !StackPlan.deployed(plan.steps()).contains(service.name()))
+                .filter(service ->
+                        service.spec().container().projectMounts().stream()
+                                .anyMatch(mount ->
+                                        volumes.contains(mount.source())
+                                                && !written.contains(mount)))
+                .map(ServiceSummary::name)
+                .toList();
     }
 
     ServiceSpec from(ServiceSpec service) {
