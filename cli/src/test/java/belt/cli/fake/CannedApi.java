@@ -1,5 +1,7 @@
 package belt.cli.fake;
 
+import belt.client.JsonObject;
+import belt.model.ContainerFeatures;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -104,6 +106,11 @@ public final class CannedApi implements AutoCloseable {
                 [{"Serial":"1f","Name":"bob","Role":"deploy","Made":"2026-05-04T10:00:00Z","Expires":"2126-05-04T10:00:00Z","Revoked":""}]\
                 """);
         answers.put("/belt/v1/logs", "");
+        answers.put(
+                "/belt/v1/container-features",
+                JsonObject.empty()
+                        .put(ContainerFeatures.CURRENT.supported(), "Features")
+                        .toString());
         answers.put(
                 "/belt/v1/images",
 """

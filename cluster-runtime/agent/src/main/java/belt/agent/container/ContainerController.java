@@ -59,6 +59,9 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     /// {@link ContainerWatch#outages} when the container was last known not to have ended; -1 if this process has never known that.
     private volatile long outages = -1;
 
+    private volatile boolean signalled;
+    private volatile boolean stopping;
+
     ContainerController(
             TaskWork work,
             DockerEngine engine,
@@ -298,11 +301,16 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         }
     }
 
+    @Override
+    public void signalled() {
+        signalled = !stopping;
+    }
+
     private Exit ended(ContainerState state) {
-        if (has(TaskOption.RESUME) && outages != watch.outages()) {
+        if (has(TaskOption.RESUME) && (signalled || outages != watch.outages())) {
             return new Exit(
                     -1,
-                    "the container stopped while its node or engine was down",
+                    "the container was stopped by its engine or node",
                     new Observation(new ContainerStatus(state.id(), 0, -1), List.of()));
         }
         Exit plain = Exit.of(state.exitCode(), observe(state));
@@ -367,6 +375,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     @Override
     public Observation stop() throws InterruptedException {
+        stopping = true;
         Optional<ContainerState> state = engine.find(work.name());
         if (state.isEmpty()) {
             return Observation.NONE;

@@ -29,6 +29,9 @@ final class ContainerWatch implements AutoCloseable {
     interface Watcher {
         /// The container's current state; empty if it is gone. Called on a virtual thread, one call at a time.
         void seen(Optional<ContainerState> container);
+
+        /// The engine has sent the container a signal, for example because it is shutting down.
+        default void signalled() {}
     }
 
     private static final class Watched {
@@ -94,6 +97,15 @@ final class ContainerWatch implements AutoCloseable {
     /// Runs work once the engine may respond again.
     void later(Runnable work) {
         timer.after(RECHECK_INTERVAL, work);
+    }
+
+    private Optional<Watcher> findWatcher(String id) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(watched.get(id)).map(each -> each.watcher);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void look(String id) {
@@ -179,6 +191,9 @@ final class ContainerWatch implements AutoCloseable {
 
         @Override
         public void event(EngineEvent event) {
+            if (event.action().equals("kill")) {
+                findWatcher(event.containerId()).ifPresent(Watcher::signalled);
+            }
             if (event.died()
                     || event.healthChanged()
                     || event.action().equals("destroy")
