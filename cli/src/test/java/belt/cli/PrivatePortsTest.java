@@ -29,10 +29,19 @@ class PrivatePortsTest {
     }
 
     private void deploy(int exit, String ports) throws IOException {
+        write(ports);
+        belt(exit, "stack deploy -d -y --resolve-image never -c app.yaml app");
+    }
+
+    private void composeUp(String ports) throws IOException {
+        write(ports);
+        belt(0, "compose -f app.yaml -p app up -d -y --pull never");
+    }
+
+    private void write(String ports) throws IOException {
         Files.writeString(
                 folder.resolve("app.yaml"),
                 "services: {db: {image: hello, deploy: {replicas: 0}, ports: [" + ports + "]}}");
-        belt(exit, "stack deploy -d -y --resolve-image never -c app.yaml app");
     }
 
     private void belt(int exit, String line) {
@@ -85,5 +94,21 @@ class PrivatePortsTest {
         deploy(0, ports);
         assertThat(stored("app_db").ports()).isEmpty();
         assertThat(stored("app_db").spec()).isEqualTo(closed);
+    }
+
+    @Test
+    void addingAnAddressClosesThePortOfAComposeProject() throws IOException {
+        composeUp("'5432:5432'");
+        composeUp("'127.0.0.1:5432:5432'");
+        assertThat(stored("app_db").ports()).isEmpty();
+    }
+
+    @Test
+    void aStackThatBecomesAComposeProjectKeepsItsPublicPort() throws IOException {
+        deploy(0, "'5432:5432'");
+        composeUp("'127.0.0.1:5432:5432'");
+        composeUp("'127.0.0.1:5432:5432'");
+        assertThat(world.run().errSoFar()).contains("stays public");
+        assertThat(stored("app_db").ports()).hasSize(1);
     }
 }

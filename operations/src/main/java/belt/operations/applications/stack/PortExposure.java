@@ -1,9 +1,11 @@
 package belt.operations.applications.stack;
 
+import belt.client.ServiceSummary;
 import belt.core.ShellWords;
 import belt.model.PortConfig;
 import belt.model.PrivatePort;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 /// @param spec the service to deploy
 /// @param stillPublic the ports that the file restricts and that stay public
 public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
+    /// Marks a service of a Compose project that inherited such a port from `stack deploy`.
+    private static final String INHERITED_LABEL = "belt.compose.inherited-ports";
+
     /// @param live the public ports of the existing service; empty for a new one
     public static PortExposure of(ServiceSpec wanted, List<PortConfig> live) {
         List<PortConfig> kept =
@@ -52,11 +57,24 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
                     of(
                             wanted,
                             live.service(wanted.name())
-                                    .map(each -> each.spec().ports())
+                                    .map(ServiceSummary::spec)
+                                    .filter(PortExposure::mayHaveWidenedPorts)
+                                    .map(ServiceSpec::ports)
                                     .orElse(List.of()));
             exposure.warnings().forEach(out::warnOnce);
-            return exposure.spec();
+            return followsCompose(wanted) && !exposure.stillPublic().isEmpty()
+                    ? exposure.spec().withLabel(INHERITED_LABEL, "true")
+                    : exposure.spec();
         });
+    }
+
+    /// A Compose project has always honoured host addresses, so an address that appears in its file is a request to close the port.
+    private static boolean mayHaveWidenedPorts(ServiceSpec live) {
+        return !followsCompose(live) || live.labels().containsKey(INHERITED_LABEL);
+    }
+
+    private static boolean followsCompose(ServiceSpec spec) {
+        return TaskOption.KEEP_UNHEALTHY.isSet(spec.container());
     }
 
     /// Where the result differs from what the file means on a single machine.
