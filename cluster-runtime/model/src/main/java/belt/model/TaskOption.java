@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /// The ways in which a task can behave like a container of Docker Compose instead of a task of Swarm. They are listed in a container label,
 /// which Docker's clients preserve, and each is one of the {@link ContainerFeatures}.
 public enum TaskOption {
-    /// Templates in the environment are not expanded.
+    /// Templates in the environment are not expanded, and the variables that identify the task are not added.
     LITERAL_ENV,
     /// The task is running as soon as its container has started, whatever its health.
     START_UNCHECKED,

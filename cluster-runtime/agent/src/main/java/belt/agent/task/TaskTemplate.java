@@ -38,17 +38,10 @@ public final class TaskTemplate {
     /// @throws BeltException.Unreachable if a generic resource that the task reserves is not free yet
     public ContainerSpec filledSpec() {
         ContainerSpec spec = work.spec().task().container();
+Stream<String> env = TaskOption.LITERAL_ENV.isSet(spec) ? spec.env().stream() : Stream.concat(IDENTITY.stream(), spec.env().stream()).map(this::fill);
         return spec.change()
                 .hostname(fill(spec.hostname()))
-                .env(
-                        Stream.of(
-                                        IDENTITY.stream().map(this::fill),
-                                        TaskOption.LITERAL_ENV.isSet(spec)
-                                                ? spec.env().stream()
-                                                : spec.env().stream().map(this::fill),
-                                        resources())
-                                .flatMap(Function.identity())
-                                .toList())
+.env(Stream.concat(env, resources()).toList())
                 .mounts(spec.mounts().stream().map(this::fill).toList())
                 .build();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.agent.testing.Specs;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,14 @@ class TaskTemplateTest {
     })
     void fillsFields(String text, String filled) {
         assertThat(template.fill(text)).isEqualTo(filled);
+    }
+
+    @Test
+    void addsNothingToALiteralEnvironment() {
+        ServiceSpec spec = TaskOption.LITERAL_ENV.addTo(Specs.service());
+
+        assertThat(new TaskTemplate(Specs.work("t1", spec)).filledSpec().env()).isEqualTo(spec.env());
+        assertThat(template.filledSpec().env()).contains("BELT_NODE=node1");
     }
 
     @Test

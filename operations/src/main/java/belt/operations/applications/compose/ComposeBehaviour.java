@@ -21,9 +21,7 @@ record ComposeBehaviour(Namespace names, String key, JsonObject service) {
         if (!startsWhenHealthy(spec)) {
             spec = TaskOption.START_UNCHECKED.addTo(spec);
         }
-        if (spec.env().stream().anyMatch(each -> each.contains("{{"))) {
-            spec = TaskOption.LITERAL_ENV.addTo(spec);
-        }
+        spec = TaskOption.LITERAL_ENV.addTo(spec);
         if (service.has("entrypoint") && spec.container().command().isEmpty()) {
             // the engine's way to clear the image's entrypoint
             spec = spec.changeContainer(container -> container.command(List.of("")));

@@ -93,6 +93,9 @@ record NetworkKeys(Map<String, LocatedService> services) {
                     "links",
                     "it needs a network shared with " + target.name() + "; remove network_mode");
         }
+        if (shared.stream().anyMatch(network -> !hasName(target, network, alias))) {
+            service.note("links", "every service on the network can resolve the alias " + alias);
+        }
         for (String network : shared) {
             for (LocatedService other : services.values()) {
                 if (!other.name().equals(target.name())

@@ -151,6 +151,7 @@ class KeySupportTest {
                 .containsExactlyInAnyOrder("web", "front");
         assertThat(service(compose, "db").task().networks().getFirst().aliases())
                 .containsExactlyInAnyOrder("db", "mysql", "app-db-1");
+        assertThat(compose.notices()).anyMatch(notice -> notice.endsWith("can resolve the alias mysql"));
     }
 
     @Test
