@@ -7,6 +7,7 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NaturalOrder;
+import belt.model.ContainerSpec;
 import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -119,6 +120,14 @@ public final class DeployedProject {
                 out.warn(key(service) + " has exited (belt compose logs " + key(service) + ")");
             }
             warnOfImageVolumes(service);
+            warnOfCopiedFiles(service.spec().container());
+        }
+    }
+
+    /// Compose binds the file of a secret or config, with its owner and mode.
+    private void warnOfCopiedFiles(ContainerSpec container) {
+        if (!container.secrets().isEmpty() || !container.configs().isEmpty()) {
+            out.warnOnce("secrets and configs are read-only copies, owned by root with mode 0444 unless uid, gid or mode is set");
         }
     }
 
