@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +37,13 @@ public final class TaskTemplate {
     /// @throws BeltException.Unreachable if a generic resource that the task reserves is not free yet
     public ContainerSpec filledSpec() {
         ContainerSpec spec = work.spec().task().container();
-Stream<String> env = TaskOption.LITERAL_ENV.isSet(spec) ? spec.env().stream() : Stream.concat(IDENTITY.stream(), spec.env().stream()).map(this::fill);
+        Stream<String> env =
+                TaskOption.LITERAL_ENV.isSet(spec)
+                        ? spec.env().stream()
+                        : Stream.concat(IDENTITY.stream(), spec.env().stream()).map(this::fill);
         return spec.change()
                 .hostname(fill(spec.hostname()))
-.env(Stream.concat(env, resources()).toList())
+                .env(Stream.concat(env, resources()).toList())
                 .mounts(spec.mounts().stream().map(this::fill).toList())
                 .build();
     }

@@ -32,7 +32,8 @@ class TaskTemplateTest {
     void addsNothingToALiteralEnvironment() {
         ServiceSpec spec = TaskOption.LITERAL_ENV.addTo(Specs.service());
 
-        assertThat(new TaskTemplate(Specs.work("t1", spec)).filledSpec().env()).isEqualTo(spec.env());
+        assertThat(new TaskTemplate(Specs.work("t1", spec)).filledSpec().env())
+                .isEqualTo(spec.env());
         assertThat(template.filledSpec().env()).contains("BELT_NODE=node1");
     }
 

@@ -49,8 +49,8 @@ def describe_files():
             fact(f"mount {path}", options[:2])
             if path != "/":
                 describe_tree(path)
-    if os.path.exists("/app"):
-        describe_tree("/app")
+    for path in filter(os.path.exists, ["/app", "/etc/nginx/conf.d"]):
+        describe_tree(path)
     fact("devices", " ".join(sorted(os.listdir("/dev"))))
     fact("shm blocks", os.statvfs("/dev/shm").f_blocks)
 
@@ -69,7 +69,7 @@ def describe_process(container):
         name, *values = line.split()
         if name[:-1] in ("Uid", "Gid", "Groups", "Umask", "CapEff", "CapBnd", "NoNewPrivs", "Seccomp"):
             fact(name[:-1], " ".join(values))
-    for line in read("/proc/self/limits").splitlines()[1:]:
+    for line in read("/proc/1/limits").splitlines()[1:]:
         fact(line[:25].strip(), " ".join(line[25:].split()))
 
 

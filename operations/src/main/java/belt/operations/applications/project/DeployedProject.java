@@ -127,7 +127,8 @@ public final class DeployedProject {
     /// Compose binds the file of a secret or config, with its owner and mode.
     private void warnOfCopiedFiles(ContainerSpec container) {
         if (!container.secrets().isEmpty() || !container.configs().isEmpty()) {
-            out.warnOnce("secrets and configs are read-only copies, owned by root with mode 0444 unless uid, gid or mode is set");
+            out.warnOnce(
+                    "secrets and configs are read-only copies, owned by root with mode 0444 unless uid, gid or mode is set");
         }
     }
 

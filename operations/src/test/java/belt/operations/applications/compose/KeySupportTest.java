@@ -151,7 +151,8 @@ class KeySupportTest {
                 .containsExactlyInAnyOrder("web", "front");
         assertThat(service(compose, "db").task().networks().getFirst().aliases())
                 .containsExactlyInAnyOrder("db", "mysql", "app-db-1");
-        assertThat(compose.notices()).anyMatch(notice -> notice.endsWith("can resolve the alias mysql"));
+        assertThat(compose.notices())
+                .anyMatch(notice -> notice.endsWith("can resolve the alias mysql"));
     }
 
     @Test
