@@ -9,10 +9,10 @@ redis-server) user=redis data=/var/lib/redis ;;
 esac
 if [ "$(id -u)" = 0 ]; then
     mkdir -p /run/postgresql /run/mysqld
-    chown $user:$user "$data" /run/postgresql /run/mysqld
+    chown "$user:$user" "$data" /run/postgresql /run/mysqld
     chmod 700 "$data"
     ln -sfn /run /var/run
-    exec /usr/bin/setpriv --reuid $user --regid $user --clear-groups "$0" "$@"
+    exec /usr/bin/setpriv --reuid "$user" --regid "$user" --clear-groups "$0" "$@"
 fi
 find /docker-entrypoint-initdb.d -name '*.sql' 2>/dev/null | sort | xargs -r cat >/tmp/init.sql
 case $1 in
