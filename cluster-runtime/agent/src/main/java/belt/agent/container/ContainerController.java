@@ -262,7 +262,9 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         try {
             while (state.awaitsHealth() && !state.unhealthy() && !state.ended() && !gone) {
                 ContainerState newer = last;
-                if (newer == null || newer.equals(state)) {
+                // The watch may have inspected the container before it started, when it had no
+                // health yet.
+                if (newer == null || newer.created() || newer.equals(state)) {
                     changed.await();
                 } else {
                     state = newer;

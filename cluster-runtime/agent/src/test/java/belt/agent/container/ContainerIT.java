@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.ingress.TaskSockets;
+import belt.agent.task.Controller;
+import belt.agent.task.Executor;
 import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskFiles;
+import belt.agent.task.TaskWork;
 import belt.agent.testing.FakeFiles;
 import belt.agent.testing.PrivateEngine;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.core.RandomId;
+import belt.engine.ContainerState;
 import belt.linux.NetNamespace;
 import belt.model.ContainerStatus;
 import belt.model.Device;
@@ -42,6 +46,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -508,5 +514,49 @@ class ContainerIT {
         }
         var reused = new ContainerStatus(container.containerId(), ProcessHandle.current().pid(), 0);
         assertThatThrownBy(() -> TaskSockets.of(reused)).hasMessageContaining("stopped");
+    }
+
+    @Test
+    void anInspectionFromBeforeTheStartDoesNotPassForHealthy() throws Exception {
+        var created =
+                new ContainerState(
+                        "id", "web", "created", 0, 0, "", "", "", false, null, Map.of(), List.of());
+        node.close();
+        node =
+                new TestNode(
+                        folder,
+                        timer ->
+                                new Executor() {
+                                    private final ContainerExecutor real =
+                                            new ContainerExecutor(
+                                                    docker().engine,
+                                                    Specs.NODE.id(),
+                                                    new StartLimiter(16),
+                                                    timer);
+
+                                    @Override
+                                    public Controller controller(TaskWork work) {
+                                        var controller =
+                                                (ContainerController) real.controller(work);
+                                        controller.seen(Optional.of(created));
+                                        return controller;
+                                    }
+
+                                    @Override
+                                    public void sweep(Predicate<TaskId> held) {}
+                                },
+                        TaskFiles.NONE);
+        var check =
+                new Healthcheck(
+                        List.of("CMD-SHELL", "true"),
+                        Duration.ofMillis(500),
+                        Duration.ofSeconds(5),
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        50);
+        node.run(task, Specs.withHealth(shell("sleep 60"), check));
+        node.await(task, TaskState.RUNNING);
+        assertThat(docker().engine.find("web.1." + task).orElseThrow().health())
+                .isEqualTo("healthy");
     }
 }
