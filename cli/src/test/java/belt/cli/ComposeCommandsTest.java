@@ -193,4 +193,15 @@ class ComposeCommandsTest {
         compose(0, "up -d");
         assertThat(cluster.api().services().require("old_db").spec().claims(1)).isEqualTo(volumes);
     }
+
+    @Test
+    void aRenamedServiceTakesOverItsVolumeWhenTheOrphanIsRemoved() throws IOException {
+        write("db: {image: hello, volumes: ['data:/data']}");
+        compose(0, "up -d");
+        write("postgres: {image: hello, volumes: ['data:/data']}");
+        compose(10, "up -d");
+        assertThat(run.err).contains("--remove-orphans");
+        compose(0, "up -d --remove-orphans");
+        assertThat(services()).containsExactly("shop_postgres");
+    }
 }

@@ -122,7 +122,7 @@ record ClaimChecks(VolumeState state) {
                                         .formatted(
                                                 service.service(), mount.volume(), other.service()))
                         .withDetail(
-                                "nothing was changed. If the service was renamed, deploy with --prune or remove the old one; if both may write, set x-belt: {overlap: true} on the volume")
+                                "nothing was changed. If the service was renamed, deploy with --prune (--remove-orphans for a Compose project) or remove the old one; if both may write, set x-belt: {overlap: true} on the volume")
                         .withRemedy("belt service rm " + other.service());
             }
         }

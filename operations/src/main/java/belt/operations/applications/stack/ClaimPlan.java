@@ -23,8 +23,12 @@ import java.util.stream.Stream;
 public record ClaimPlan(
         Map<String, ServiceSpec> specs, List<StackStep> steps, List<String> notices) {
     /// @throws BeltException.Refused see {@link ClaimChecks}
-    public static ClaimPlan of(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
-        return of(ClaimRequest.of(stack, state, leftovers), state);
+    public static ClaimPlan of(
+            StackSpec stack,
+            VolumeState state,
+            StackPlan.Leftovers leftovers,
+            List<String> removedByCaller) {
+        return of(ClaimRequest.of(stack, state, leftovers).alsoRemoving(removedByCaller), state);
     }
 
     /// @throws BeltException.Refused see {@link ClaimChecks}

@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.core.ClaimLabel;
 import belt.model.ServiceVolumes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -93,5 +94,12 @@ public record ClaimRequest(
 
     private boolean includes(ServiceVolumes live) {
         return services.stream().anyMatch(each -> each.service().equals(live.service()));
+    }
+
+    /// This request for a deployment that also removes these services.
+    ClaimRequest alsoRemoving(List<String> names) {
+        var all = new HashSet<>(removed);
+        all.addAll(names);
+        return new ClaimRequest(services, claiming, all, optedOut, external, origin);
     }
 }

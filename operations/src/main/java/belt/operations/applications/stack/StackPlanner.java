@@ -59,7 +59,11 @@ public final class StackPlanner {
                         stack,
                         VolumeState.read(manager, all.services(), stack.services().values())
                                 .withJoining(options.joining()),
-                        options.leftovers());
+                        options.leftovers(),
+                        all.of(stack.name()).services().stream()
+                                .filter(options.ignored())
+                                .map(ServiceSummary::name)
+                                .toList());
         StackSpec versioned =
                 FileVersions.resolve(claims.applyTo(stack), live, manager.files()::hasContent);
         StackSpec pinned =
@@ -82,7 +86,8 @@ public final class StackPlanner {
     private StackPlan planNewObjects(StackSpec stack, List<PlannedNode> nodes) {
         StackPlan.Leftovers leftovers = StackPlan.Leftovers.REMOVE_OWN;
         StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
-        ClaimPlan claims = claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers);
+        ClaimPlan claims =
+                claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers, List.of());
         var steps =
                 new ArrayList<>(
                         claims.addTo(
@@ -95,8 +100,12 @@ public final class StackPlanner {
         return ReleasePlanning.ofNew(stack).addTo(new StackPlan(stack.name(), steps));
     }
 
-    private ClaimPlan claims(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
-        ClaimPlan claims = ClaimPlan.of(stack, state, leftovers);
+    private ClaimPlan claims(
+            StackSpec stack,
+            VolumeState state,
+            StackPlan.Leftovers leftovers,
+            List<String> removedByCaller) {
+        ClaimPlan claims = ClaimPlan.of(stack, state, leftovers, removedByCaller);
         claims.notices().forEach(out::warnOnce);
         return claims;
     }

@@ -44,7 +44,7 @@ class ClaimPlanTest {
     }
 
     private ClaimPlan plan(String services, String volume, VolumeState state) {
-        return ClaimPlan.of(stack(services, volume), state, StackPlan.Leftovers.KEEP);
+        return ClaimPlan.of(stack(services, volume), state, StackPlan.Leftovers.KEEP, List.of());
     }
 
     private static VolumeState running(Map<String, ServiceSpec> specs, String... copies) {
@@ -180,7 +180,13 @@ class ClaimPlanTest {
         VolumeState state = running(plan("a: {DATA}", "", NEW).specs());
         assertThatThrownBy(() -> plan("b: {DATA}", "", state))
                 .hasMessageContaining("together with shop_a");
-        assertThat(claimed(ClaimPlan.of(stack("b: {DATA}", ""), state, StackPlan.Leftovers.PRUNE)))
+        assertThat(
+                        claimed(
+                                ClaimPlan.of(
+                                        stack("b: {DATA}", ""),
+                                        state,
+                                        StackPlan.Leftovers.PRUNE,
+                                        List.of())))
                 .containsExactly("shop_data");
     }
 
@@ -214,7 +220,7 @@ class ClaimPlanTest {
                           b: {image: x, volumes: ['dumps:/dumps']}
                         volumes: {data: {name: 'd{{.Task.Slot}}'}, dumps: {}}
                         """);
-        assertThatThrownBy(() -> ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP))
+        assertThatThrownBy(() -> ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP, List.of()))
                 .hasMessageContainingAll("d1 is on n1", "d2 is on n2");
     }
 }
