@@ -3,6 +3,7 @@ package belt.agent.task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,9 +22,16 @@ public final class ResolvConf {
         if (!search.isEmpty()) {
             text.append("search ").append(String.join(" ", search)).append('\n');
         }
-        // as in containers: short names are resolved in the cluster
-        List<String> options = dns.options().isEmpty() ? List.of("ndots:0") : dns.options();
-        return text.append("options ").append(String.join(" ", options)).append('\n').toString();
+        return text.append("options ").append(options(dns.options())).append('\n').toString();
+    }
+
+    /// Like the engine, adds `ndots:0` unless it is set, so that names of the cluster come before the search domains.
+    static String options(List<String> given) {
+        var options = new ArrayList<>(given);
+        if (given.stream().noneMatch(option -> option.startsWith("ndots:"))) {
+            options.add("ndots:0");
+        }
+        return String.join(" ", options);
     }
 
     private static List<String> searchOfHost() {

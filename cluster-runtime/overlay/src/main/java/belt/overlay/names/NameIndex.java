@@ -244,19 +244,18 @@ public final class NameIndex {
         return name.regionMatches(true, 0, "tasks.", 0, 6) ? name.substring(6) : "";
     }
 
-    /// A virtual address does not lead to a task that is not healthy yet, so such a task gets its own address for its service.
+    /// While no task serves, a starting task gets its own address for its service, so that its health check can use the name. Otherwise
+    /// it must reach its peers, or a replica that joins them by this name would start a cluster of its own.
     private List<String> behind(ServiceKey key, String asker) {
-        List<String> own =
-                table.endpoint(new EndpointKey(key.network(), asker))
-                        .filter(each -> !each.serving() && key.service().equals(each.service()))
-                        .map(Endpoint::addresses)
-                        .orElse(List.of());
         List<String> serving = serving(key);
-        List<String> virtual = virtualAddresses(key);
-        if (virtual.isEmpty()) {
-            return Stream.concat(own.stream(), serving.stream()).toList();
+        if (serving.isEmpty()) {
+            return table.endpoint(new EndpointKey(key.network(), asker))
+                    .filter(each -> key.service().equals(each.service()))
+                    .map(Endpoint::addresses)
+                    .orElse(List.of());
         }
-        return own.isEmpty() && !serving.isEmpty() ? virtual : own;
+        List<String> virtual = virtualAddresses(key);
+        return virtual.isEmpty() ? serving : virtual;
     }
 
     /// Programs such as nginx exit if a name does not resolve when they start.

@@ -216,13 +216,20 @@ class NameServerTest {
 
     @Test
     void aTaskGetsItsOwnAddressForItsServiceUntilItIsHealthy() throws IOException {
+        Endpoint starting = task(FRONT, "t-client", "dead", false, "127.0.0.1", "dead.2.t");
+        index.apply(update(false, List.of(), List.of(starting), List.of()));
+        assertThat(addresses("dead")).containsExactly("127.0.0.1");
+        assertThat(addresses("dead.shop_front")).containsExactly("127.0.0.1");
+        index.apply(update(false, List.of(), List.of(starting.withServing(true)), List.of()));
+        assertThat(addresses("dead")).containsExactly("10.0.1.3");
+    }
+
+    @Test
+    void aStartingReplicaReachesItsPeersByTheNameOfItsService() throws IOException {
         Endpoint starting = task(FRONT, "t-client", "web", false, "127.0.0.1", "web.4.t");
         index.apply(update(false, List.of(), List.of(starting), List.of()));
-        assertThat(addresses("web")).containsExactly("127.0.0.1");
-        assertThat(addresses("www.shop_front")).containsExactly("127.0.0.1");
-        assertThat(addresses("tasks.web")).containsExactly("10.0.1.5", "10.0.1.6");
-        index.apply(update(false, List.of(), List.of(starting.withServing(true)), List.of()));
         assertThat(addresses("web")).containsExactly("10.0.1.2");
+        assertThat(addresses("tasks.web")).containsExactly("10.0.1.5", "10.0.1.6");
     }
 
     @Test
