@@ -1,5 +1,6 @@
 package belt.operations.applications.bind;
 
+import belt.core.ShellWords;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import java.nio.file.Files;
@@ -153,6 +154,14 @@ final class BindContents {
                 notices.accept(
                         path
                                 + " is data, so local changes are not shipped. Set x-belt: {bind: data} on the mount to confirm this, or {bind: files} to ship them");
+            } else if (bind.declared() == null
+                    && Files.exists(root)
+                    && deployed.filter(
+                                    seed -> seed.image().equals(read(bind, root, true).reference()))
+                            .isEmpty()) {
+                notices.accept(
+                        "%s is already in the cluster, so a local chown or chmod has no effect. To change its owner, run: %s. Set x-belt: {bind: data} on the mount to hide this notice"
+                                .formatted(path, chownCommand(bind, root)));
             }
             sources.add(new BindPlan.Source(path, description + ", never overwritten", null));
             return new ProjectMount(volume, deployed.map(ProjectMount::image).orElse(""), true);
@@ -167,6 +176,19 @@ final class BindContents {
                         description + (seed == null ? ", starts empty" : ", seeded once"),
                         seed));
         return new ProjectMount(volume, seed == null ? "" : seed.reference(), true);
+    }
+
+    private String chownCommand(Bind bind, Path root) {
+        Bind writer =
+                binds.stream()
+                        .filter(each -> each.source().equals(root) && !each.mount().readOnly())
+                        .findFirst()
+                        .orElse(bind);
+        return "belt compose -p %s run --rm --no-deps -u 0 --entrypoint chown %s -R UID:GID %s"
+                .formatted(
+                        stack,
+                        writer.service().substring(stack.length() + 1),
+                        ShellWords.join(List.of(writer.mount().target())));
     }
 
     /// The paths below a bind's source that other mounts of its service hide, such as `node_modules`.

@@ -242,4 +242,21 @@ class BindPlanTest {
             assertThat(BindVolume.find("shop", volume.name())).contains(volume);
         }
     }
+
+    @Test
+    void reportsThatNewPermissionsOfDataAreNotShipped() throws IOException {
+        String mount = "./grafana:/var/lib/grafana";
+        Path directory = Files.createDirectory(project.resolve("grafana"));
+        BindPlan first = plan(mount);
+        state =
+                new BindState(
+                        first.services(), Set.of("shop_bind-data-grafana"), Set.of(), Set.of());
+        assertThat(plan(mount).notices()).isEmpty();
+        Files.setAttribute(directory, "unix:mode", 0707);
+        assertThat(plan(mount).notices())
+                .singleElement()
+                .asString()
+                .contains("--entrypoint chown s0 -R UID:GID /var/lib/grafana");
+        assertThat(plan(mount).services()).isEqualTo(first.services());
+    }
 }
