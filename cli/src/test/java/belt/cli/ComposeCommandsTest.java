@@ -131,6 +131,41 @@ class ComposeCommandsTest {
     }
 
     @Test
+    void projectsDoNotTouchEachOthersData() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "volumes: {data: {name: orders}}\nservices: {db: {image: hello, volumes: ['data:/a', './data:/b']}}");
+        compose(0, "up -d");
+        Path other = Files.createDirectories(root.resolve("other/shop")).resolve("compose.yaml");
+        Files.writeString(other, "services: {wiki: {image: hello, volumes: ['./data:/b']}}");
+        assertThat(run.run("compose", "-f", other.toString(), "up", "-d")).isNotZero();
+        assertThat(run.err).contains("volume shop_bind-data-data together with shop_db");
+        compose(0, "down");
+        assertThat(compose(0, "down -v --plan")).contains("orders");
+        assertThat(run.err).contains("stays in shop_bind-data-data");
+        assertThat(compose(0, "-p test down -v --plan")).doesNotContain("orders");
+    }
+
+    @Test
+    void warnsThatTheDockerSocketShowsOneNode() throws IOException {
+        write("proxy: {image: hello, volumes: ['/var/run/docker.sock:/var/run/docker.sock']}");
+        compose(0, "up --plan");
+        assertThat(run.err).contains("service proxy mounts the Docker socket");
+    }
+
+    @Test
+    void aServiceNameMayContainDots() throws IOException {
+        write("api.test: {image: hello}\napi-test: {image: hello}");
+        compose(2, "up -d");
+        assertThat(run.err).contains("also named shop_api-test");
+        write("api.test: {image: hello}\nweb: {image: hello, depends_on: [api.test]}");
+        compose(0, "up -d web");
+        assertThat(compose(0, "ps --services api.test")).isEqualTo("api.test\n");
+        compose(0, "down api.test");
+        assertThat(services()).containsExactly("shop_web");
+    }
+
+    @Test
     void aFailedMigrationHoldsBackItsDependents() throws IOException {
         write(
                 "migrate: {image: hello}\nweb: {image: hello, depends_on: {migrate: {condition: service_completed_successfully}}}");

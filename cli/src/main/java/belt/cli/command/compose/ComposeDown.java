@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
+import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
@@ -75,6 +76,9 @@ final class ComposeDown implements Command {
                     .warn(
                             "unlike with Docker Compose, anonymous volumes are used again by the next up; belt volume rm deletes one");
         }
+        if (call.has(volumes) && removal.kept().isEmpty()) {
+            warnAboutBinds(call, name, manager);
+        }
         return Execution.of(call, changes)
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
@@ -101,6 +105,24 @@ final class ComposeDown implements Command {
                         call.out().expectResults();
                     }
                 });
+    }
+
+    /// With Compose, a project is reset by `down -v` and deleting its data directories.
+    private static void warnAboutBinds(Call call, String name, ClusterClient manager) {
+        List<String> kept =
+                manager.volumes().claims().stream()
+                        .map(claim -> claim.volume())
+                        .filter(volume ->
+                                volume.startsWith(name + ProjectMount.VOLUME_INFIX)
+                                        && !ProjectMount.isNodePath(volume))
+                        .toList();
+        if (!kept.isEmpty()) {
+            call.out()
+                    .warn(
+                            "the data of bind mounts stays in "
+                                    + Risks.named(kept)
+                                    + ", even if you delete the local directories; belt volume rm deletes it");
+        }
     }
 
     private Predicate<String> selection(Call call, String name, ClusterClient manager) {
@@ -130,6 +152,16 @@ final class ComposeDown implements Command {
         for (VolumeDeletion.Target target : deletion.find(volume -> includes(own, volume))) {
             if (includes(removal.mounted(), target.volume())) {
                 call.out().warn("volume " + target.volume() + " is kept: another service uses it");
+            } else if (project.isNameOnly(call)
+                    && !target.volume().startsWith(compose.name() + "_")) {
+                // the file in this directory may belong to another project
+                call.out()
+                        .warn(
+                                "volume "
+                                        + target.volume()
+                                        + " is kept: it is not named after project "
+                                        + compose.name()
+                                        + "; belt volume rm deletes it");
             } else {
                 unused.add(target);
             }

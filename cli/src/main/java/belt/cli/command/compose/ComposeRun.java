@@ -15,6 +15,7 @@ import belt.core.RandomId;
 import belt.core.ShellWords;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpecBuilder;
+import belt.model.ServiceName;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -71,7 +72,7 @@ final class ComposeRun implements Command {
         }
         DeployOptions.Deployment deployment =
                 deploy.plan(call, project, List.of(call.argument(0)), false);
-        String service = deployment.project().spec().name() + "_" + call.argument(0);
+        String service = ServiceName.of(deployment.project().spec().name(), call.argument(0));
         boolean attached = !call.has(process.detach);
         String name =
                 service.substring(0, Math.min(service.length(), MAX_PREFIX))

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
+import belt.model.ServiceName;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -82,7 +83,7 @@ final class ProjectOptions {
     /// The names of services in the cluster.
     static Set<String> scoped(String project, Collection<String> keys) {
         return keys.stream()
-                .map(key -> project + "_" + key)
+                .map(key -> ServiceName.of(project, key))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

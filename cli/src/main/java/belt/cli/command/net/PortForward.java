@@ -8,6 +8,7 @@ import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.ServiceName;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ProjectReader;
@@ -86,7 +87,7 @@ final class PortForward implements Command {
                             new ComposeFiles.Request(List.of(), Optional.empty(), List.of(), true),
                             environment)
                     .map(files -> new ProjectReader(files, environment).name())
-                    .flatMap(project -> manager.services().find(project + "_" + name));
+                    .flatMap(project -> manager.services().find(ServiceName.of(project, name)));
         } catch (BeltException.InvalidInput e) {
             call.out().warn("ignoring the Compose project in this directory: " + e.getMessage());
             return Optional.empty();

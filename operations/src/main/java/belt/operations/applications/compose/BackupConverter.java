@@ -121,7 +121,7 @@ record BackupConverter(Namespace names) {
                         .min(
                                 Comparator.comparing(each ->
                                         each.getValue().text("deploy", "mode").endsWith("-job")))
-                        .map(each -> names.scoped(each.getKey()))
+                        .map(each -> names.service(each.getKey()))
                         .orElseThrow(() ->
                                 names.invalidVolume(
                                         key,

@@ -3,6 +3,7 @@ package belt.operations.applications.compose;
 import belt.core.BeltException;
 import belt.core.ProblemCode;
 import belt.core.yaml.YamlProblem;
+import belt.model.ServiceName;
 import belt.operations.applications.stack.StackSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,7 +12,11 @@ import java.util.Map;
 ///
 /// @param stack the stack's name; empty for a service of `belt.yaml`, which refers to objects by their own names
 record Namespace(String stack, Compose compose) {
-    String scoped(String key) {
+    String service(String key) {
+        return stack.isEmpty() ? key : ServiceName.of(stack, key);
+    }
+
+    private String scoped(String key) {
         return stack.isEmpty() ? key : stack + "_" + key;
     }
 

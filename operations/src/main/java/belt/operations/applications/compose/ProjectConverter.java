@@ -13,6 +13,7 @@ import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,7 +95,7 @@ public final class ProjectConverter {
                                         each.getKey(),
                                         each.getValue(),
                                         Objects.requireNonNull(
-                                                services.get(names.scoped(each.getKey()))))
+                                                services.get(names.service(each.getKey()))))
                                 .stream())
                 .toList();
     }
@@ -118,7 +119,15 @@ public final class ProjectConverter {
     }
 
     private void addService(String key, JsonObject service) {
-        String name = names.scoped(key);
+        String name = names.service(key);
+        if (services.containsKey(name)) {
+            throw names.invalidService(
+                    FileProblem.CANNOT_RUN,
+                    key,
+                    "another service is also named "
+                            + name
+                            + " in the cluster; rename one of them");
+        }
         BuildSource source = sources.find(key, service.text("image")).orElse(null);
         if (source != null) {
             builds.put(
@@ -127,7 +136,17 @@ public final class ProjectConverter {
             service.put(source.image().name(), "image");
         }
         var converter = new ServiceConverter(names, key, service);
-        services.put(name, converter.convert());
+        ServiceSpec spec = converter.convert();
+        services.put(name, spec);
+        if (compose.tool() == Tool.COMPOSE
+                && !spec.global()
+                && spec.container().mounts().stream()
+                        .anyMatch(mount -> mount.source().endsWith("/docker.sock"))) {
+            notices.add(
+                    "service "
+                            + key
+                            + " mounts the Docker socket, which shows only the containers of its own node, under the names of their tasks");
+        }
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
         dependencies.put(name, converter.dependencies());
 

@@ -36,9 +36,9 @@ public final class ProjectVolumes {
                         && !compose.content().flag("volumes", source, "external")) {
                     volumes.add(
                             source.isEmpty()
-                                    ? prefix(names.scoped(key), mount.text("target")) + SLOT
+                                    ? prefix(names.service(key), mount.text("target")) + SLOT
                                     : ClaimLabel.forService(
-                                            names.name("volumes", source), names.scoped(key)));
+                                            names.name("volumes", source), names.service(key)));
                 }
             }
         }

@@ -42,7 +42,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
         JsonObject deploy = service.object("deploy");
         var spec =
                 new ServiceSpec(
-                        names.scoped(key),
+                        names.service(key),
                         labels(deploy),
                         task(deploy),
                         mode(deploy),
@@ -70,7 +70,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                                 .has("services", other, ExtensionKeys.KEY, "schedule"))
                 .map(other ->
                         new Dependency(
-                                names.scoped(other),
+                                names.service(other),
                                 condition(all.object(other)),
                                 !all.has(other, "required") || all.flag(other, "required")))
                 .toList();

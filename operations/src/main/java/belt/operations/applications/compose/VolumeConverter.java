@@ -61,7 +61,7 @@ record VolumeConverter(Namespace names) {
                                 .filter(selected)
                                 .map(key ->
                                         ClaimLabel.forService(
-                                                name(key), names.scoped(service.getKey()))))
+                                                name(key), names.service(service.getKey()))))
                 .collect(Collectors.toSet());
     }
 

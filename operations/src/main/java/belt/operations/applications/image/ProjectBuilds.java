@@ -1,6 +1,7 @@
 package belt.operations.applications.image;
 
 import belt.core.BeltException;
+import belt.model.ServiceName;
 import belt.model.image.ImageName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class ProjectBuilds {
         return own != null && own.deployed()
                 ? Optional.of(source(service))
                 : findBuilding(image)
-                        .map(other -> source(other).forService(project + "_" + service));
+                        .map(other -> source(other).forService(ServiceName.of(project, service)));
     }
 
     private Optional<String> findBuilding(String image) {
@@ -131,7 +132,7 @@ public final class ProjectBuilds {
             }
         }
         return new BuildSource(
-                project + "_" + service,
+                ServiceName.of(project, service),
                 definition,
                 file,
                 folder(definition.context(), file.ignoreFile(), file.addedFiles()),

@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NaturalOrder;
 import belt.model.ContainerSpec;
+import belt.model.ServiceName;
 import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -46,9 +47,15 @@ public final class DeployedProject {
     }
 
     public String key(ServiceSummary service) {
-        return service.name().startsWith(name + "_")
-                ? service.name().substring(name.length() + 1)
-                : service.name();
+        // only its alias has the dots of the key
+        return service.spec().task().networks().stream()
+                .flatMap(network -> network.aliases().stream())
+                .filter(alias -> ServiceName.of(name, alias).equals(service.name()))
+                .reduce((_, last) -> last)
+                .orElseGet(() ->
+                        service.name().startsWith(name + "_")
+                                ? service.name().substring(name.length() + 1)
+                                : service.name());
     }
 
     /// @param keys empty for all services
