@@ -89,7 +89,11 @@ class PrivatePortsTest {
         assertThat(world.run().errSoFar()).contains("stays public", "belt " + close);
         assertThat(stored("app_db").ports()).hasToString("[5432:5432/tcp]");
 
+        belt(0, close + " --plan");
+        assertThat(world.run().out).doesNotContain("becomes public");
         belt(0, close + " -d");
+        belt(0, "undo --plan");
+        assertThat(world.run().out).contains("a private port becomes public");
         ServiceSpec closed = stored("app_db").spec();
         deploy(0, ports);
         assertThat(stored("app_db").ports()).isEmpty();

@@ -8,7 +8,11 @@ import belt.model.ServiceSpec;
 import java.util.List;
 
 /// The difference between two specs, in the terms of a compose file. Values may contain secrets.
-public record SpecChanges(List<Setting> removed, List<Setting> added) {
+///
+/// @param opensPort whether a private port becomes public
+/// @param closesPort whether a public port becomes private
+public record SpecChanges(
+        List<Setting> removed, List<Setting> added, boolean opensPort, boolean closesPort) {
     /// A value, or one element of an unordered collection.
     ///
     /// @param label for example `deploy.resources.limits.memory`
@@ -17,7 +21,16 @@ public record SpecChanges(List<Setting> removed, List<Setting> added) {
 
     /// Compares normalized specs, and their force-update counters.
     public static SpecChanges between(ServiceSpec before, ServiceSpec after) {
-        return of(Settings.ofService(before), Settings.ofService(after));
+        SpecChanges changes = of(Settings.ofService(before), Settings.ofService(after));
+        return new SpecChanges(
+                changes.removed, changes.added, widens(before, after), widens(after, before));
+    }
+
+    private static boolean widens(ServiceSpec from, ServiceSpec to) {
+        return to.ports().stream()
+                .filter(port -> !from.ports().contains(port))
+                .anyMatch(port ->
+                        from.privatePorts().stream().anyMatch(each -> each.isWidenedBy(port)));
     }
 
     public static SpecChanges between(NodeSpec before, NodeSpec after) {
@@ -42,18 +55,20 @@ public record SpecChanges(List<Setting> removed, List<Setting> added) {
             case Edit.OfFile(_, _, _, var before, var after) when before != null && after != null ->
                     of(Settings.ofLabels(before.values()), Settings.ofLabels(after.values()));
             case Edit.OfCluster(var before, var after) -> between(before, after);
-            default -> new SpecChanges(List.of(), List.of());
+            default -> of(List.of(), List.of());
         };
     }
 
     public SpecChanges reversed() {
-        return new SpecChanges(added, removed);
+        return new SpecChanges(added, removed, closesPort, opensPort);
     }
 
     private static SpecChanges of(List<Setting> before, List<Setting> after) {
         return new SpecChanges(
                 before.stream().filter(each -> !after.contains(each)).toList(),
-                after.stream().filter(each -> !before.contains(each)).toList());
+                after.stream().filter(each -> !before.contains(each)).toList(),
+                false,
+                false);
     }
 
     public boolean isEmpty() {

@@ -5,8 +5,8 @@ import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
 import belt.operations.workspace.state.SecretWords;
 import belt.spec.SpecChanges;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Formats the changes of a spec for a plan: `- availability: active`, `+ availability: drain`.
 public final class SpecDiff {
@@ -23,10 +23,13 @@ public final class SpecDiff {
 
     /// The removed and the added lines; empty if nothing changes.
     public static List<String> lines(SpecChanges changes) {
-        return Stream.concat(
-                        changes.removed().stream().map(each -> "  - " + text(each)),
-                        changes.added().stream().map(each -> "  + " + text(each)))
-                .toList();
+        var lines = new ArrayList<String>();
+        changes.removed().forEach(each -> lines.add("  - " + text(each)));
+        changes.added().forEach(each -> lines.add("  + " + text(each)));
+        if (changes.opensPort()) {
+            lines.add("  ! a private port becomes public");
+        }
+        return List.copyOf(lines);
     }
 
     /// Secrets are hidden only after the comparison, because a changed password is a difference.
