@@ -21,7 +21,14 @@ class PlanValidationTest {
         try (ServedWorld world = ServedWorld.in(folder, 1)) {
             var run = world.run();
             run.belt(0, "service", "create", "-d", "--name", "web", "hello");
+            run.belt(0, "service create -d --replicas 0 --name api -p 8080:80 hello".split(" "));
             Map.of(
+                            "service update --plan --publish-add 8080:1 web",
+                            "in use by service 'api'",
+                            "service create --plan -p 8080:1 hello",
+                            "in use by service 'api'",
+                            "service create --plan --stop-signal NOPE hello",
+                            "'NOPE' is not a signal",
                             "service create --plan --name a.b hello",
                             "valid as a DNS name",
                             "service update --plan --limit-memory 1kb web",

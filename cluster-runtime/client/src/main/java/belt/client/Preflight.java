@@ -5,6 +5,7 @@ import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.Signal;
 import belt.spec.ApiError;
 import belt.spec.check.FileCheck;
 import belt.spec.check.NetworkCheck;
@@ -31,6 +32,13 @@ public final class Preflight {
                                         .secrets(withIds(spec.container().secrets()))
                                         .configs(withIds(spec.container().configs())));
         check(SpecCodec.SERVICE, complete, ServiceCheck::check);
+        // The manager accepts it, as Swarm does, but the engine would reject every task.
+        String signal = spec.container().stopSignal();
+        if (!spec.exec() && !Signal.isValid(signal)) {
+            throw failure(
+                    ApiError.badRequest(
+                            "stop_signal '" + signal + "' is not a signal such as SIGTERM"));
+        }
         try {
             spec.checkRoutes();
         } catch (IllegalArgumentException e) {
@@ -47,6 +55,21 @@ public final class Preflight {
             return;
         }
         check(wanted);
+    }
+
+    /// Checks that no other service publishes one of the service's ports.
+    public static void checkPorts(ServiceSpec spec, List<ServiceSummary> services) {
+        for (ServiceSummary other : services) {
+            for (PublishedPort taken : other.ports()) {
+                if (!other.name().equals(spec.name())
+                        && spec.ports().stream().anyMatch(taken.config()::conflictsWith)) {
+                    throw failure(
+                            ApiError.badRequest(
+                                    "port '%d' is already in use by service '%s'"
+                                            .formatted(taken.config().published(), other.name())));
+                }
+            }
+        }
     }
 
     public static void check(NetworkSpec spec) {

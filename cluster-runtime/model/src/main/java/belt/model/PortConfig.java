@@ -12,4 +12,12 @@ public record PortConfig(
     public PortConfig withPublished(int other) {
         return new PortConfig(name, protocol, target, other, mode);
     }
+
+    /// Whether two services cannot publish these ports together. Two ports in host mode can, on different nodes.
+    public boolean conflictsWith(PortConfig other) {
+        return published != 0
+                && published == other.published
+                && protocol == other.protocol
+                && (mode != PublishMode.HOST || other.mode != PublishMode.HOST);
+    }
 }

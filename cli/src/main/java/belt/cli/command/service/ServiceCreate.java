@@ -112,6 +112,9 @@ final class ServiceCreate implements Command {
         if (!ContainerFeatures.CURRENT.requiredBy(wanted.container()).isEmpty()) {
             call.apis().manager().client().services().requireSupport(wanted);
         }
+        if (call.planning() && !wanted.ports().isEmpty()) {
+            Preflight.checkPorts(wanted, call.apis().manager().client().services().list());
+        }
         warnOfLateOptions(call);
         PortExposure.of(wanted, List.of()).warnings().forEach(call.out()::warn);
         return Execution.of(call, planned(wanted))

@@ -100,6 +100,9 @@ final class ServiceUpdate implements Command {
                 call.has(rollback)
                         ? seen.previousSpec().orElse(seen.spec()).keepingScaled(seen.desired())
                         : changed(call, client, seen, seen.spec());
+        if (call.planning() && !spec.ports().equals(seen.spec().ports())) {
+            Preflight.checkPorts(spec, client.services().list());
+        }
         PlannedChange planned =
                 call.has(rollback) && seen.previousSpec().isEmpty()
                         ? PlannedChange.keep("service", seen.name(), "was not updated yet")

@@ -16,6 +16,7 @@ import belt.linux.ProcessId;
 import belt.linux.ProcessNamespaces;
 import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
+import belt.model.Signal;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import java.io.File;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.linux.BootId;
 import belt.linux.ProcessId;
+import belt.model.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

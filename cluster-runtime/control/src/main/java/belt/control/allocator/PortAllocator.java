@@ -108,12 +108,7 @@ public final class PortAllocator {
     }
 
     private static void refuseConflict(PortConfig wanted, Service other, PortConfig port) {
-        boolean samePort =
-                wanted.published() != 0
-                        && wanted.published() == port.published()
-                        && wanted.protocol() == port.protocol();
-        boolean bothHost = wanted.mode() == PublishMode.HOST && port.mode() == PublishMode.HOST;
-        if (samePort && !bothHost) {
+        if (wanted.conflictsWith(port)) {
             String how =
                     port.mode() == PublishMode.HOST ? "a host-published port" : "an ingress port";
             throw new BeltException.InvalidInput(

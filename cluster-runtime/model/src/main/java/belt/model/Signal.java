@@ -1,11 +1,11 @@
-package belt.agent.exec;
+package belt.model;
 
 import java.util.List;
 import java.util.Locale;
 
 /// Signal names as specs have them: `SIGTERM`, `TERM`, `15`.
-final class Signal {
-    static final int KILL = 9;
+public final class Signal {
+    public static final int KILL = 9;
     private static final int TERM = 15;
 
     /// By number, from 1 (signal(7), x86 and ARM).
@@ -19,12 +19,20 @@ final class Signal {
     private Signal() {}
 
     /// Its number; SIGTERM for an empty or unknown name.
-    static int number(String name) {
+    public static int number(String name) {
         String upper = name.strip().toUpperCase(Locale.ROOT);
         if (upper.matches("\\d{1,2}")) {
             return Integer.parseInt(upper);
         }
         int index = NAMES.indexOf(upper.startsWith("SIG") ? upper.substring(3) : upper);
         return index < 0 ? TERM : index + 1;
+    }
+
+    /// Whether the Docker Engine accepts the name. An empty one stands for the default.
+    public static boolean isValid(String name) {
+        String bare = name.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
+        return name.matches("\\d*")
+                || NAMES.contains(bare)
+                || bare.matches("CLD|IOT|POLL|RTMIN(\\+\\d+)?|RTMAX(-\\d+)?");
     }
 }
