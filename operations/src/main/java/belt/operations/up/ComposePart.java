@@ -102,7 +102,10 @@ public final class ComposePart {
                                 ComposeFiles.Request.in(environment.path(directory)), environment));
     }
 
-    private static StackSpec convert(
+    /// The name of the Compose project; empty without the key `project`.
+public Optional<String> findProjectName() { return file.project().flatMap(_ -> spec).map(StackSpec::name); }
+
+private static StackSpec convert(
             Environment environment, Reporter out, ClusterFile file, Compose compose) {
         compose.notices().forEach(out::warn);
         StackSpec spec =
