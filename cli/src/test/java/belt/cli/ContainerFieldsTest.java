@@ -302,7 +302,7 @@ class ContainerFieldsTest {
         String command =
                 Set.of("labels", "mounts", "secrets", "configs").contains(sample.component())
                         ? "stack deploy -d -c app.yaml app" // Compose adds its own defaults to
-                                                            // these
+                        // these
                         : "compose up -d -f app.yaml -p app";
         world.run().belt(0, command.split(" "));
         assertStored(world, "app_" + sample.component(), sample);

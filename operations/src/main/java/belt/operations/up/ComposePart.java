@@ -103,9 +103,11 @@ public final class ComposePart {
     }
 
     /// The name of the Compose project; empty without the key `project`.
-public Optional<String> findProjectName() { return file.project().flatMap(_ -> spec).map(StackSpec::name); }
+    public Optional<String> findProjectName() {
+        return file.project().flatMap(_ -> spec).map(StackSpec::name);
+    }
 
-private static StackSpec convert(
+    private static StackSpec convert(
             Environment environment, Reporter out, ClusterFile file, Compose compose) {
         compose.notices().forEach(out::warn);
         StackSpec spec =

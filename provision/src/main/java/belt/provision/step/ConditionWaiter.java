@@ -100,11 +100,8 @@ final class ConditionWaiter {
         return !session.mayForward() && run(pingScript(ping, answer));
     }
 
-    private static String pingScript(
-            Condition.Ping ping,
-            Duration
-                    answer) { // the socket file of a dead daemon remains, so its process is checked
-                              // too
+    private static String pingScript(Condition.Ping ping, Duration answer) {
+        // the socket file of a dead daemon remains, so its process is checked too
         return ShellScript.load(ConditionWaiter.class, "ping-daemon.sh")
                         .with("seconds", answer.toSeconds())
                         .with("path", ping.path())

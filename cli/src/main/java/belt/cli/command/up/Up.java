@@ -132,8 +132,13 @@ final class Up implements Command {
                     .convergence()
                     .await(services, progress, !applied.changed());
         }
-        paths.report(); Optional<String> project = compose.findProjectName();
-if (applied.changed() && project.isPresent()) { new ApplicationsWiring(context).project(project.get()).warnOfDifferences(compose.services()); }
+        paths.report();
+        Optional<String> project = compose.findProjectName();
+        if (applied.changed() && project.isPresent()) {
+            new ApplicationsWiring(context)
+                    .project(project.get())
+                    .warnOfDifferences(compose.services());
+        }
         if (!applied.changed() && !call.out().structured()) {
             call.out().line("nothing to do");
         }

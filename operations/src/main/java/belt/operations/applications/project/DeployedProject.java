@@ -117,10 +117,12 @@ public final class DeployedProject {
             convergence.await(
                     new Dependency(service, Dependency.Condition.SERVICE_UP, true),
                     changed.contains(service));
-        } warnOfDifferences(changed); }
+        }
+        warnOfDifferences(changed);
+    }
 
-/// Warns about services that have exited, and about differences from Compose that only a running container shows.
-public void warnOfDifferences(Collection<String> changed) throws InterruptedException {
+    /// Warns about services that have exited, and about differences from Compose that only a running container shows.
+    public void warnOfDifferences(Collection<String> changed) throws InterruptedException {
         for (String each : changed) {
             ServiceSummary service = manager().services().require(each);
             if (tasks(manager(), service).stream()

@@ -8,7 +8,6 @@ import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.workspace.invocation.Reporter;
