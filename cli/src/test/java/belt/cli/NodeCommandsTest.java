@@ -311,7 +311,7 @@ class NodeCommandsTest {
 
     @Test
     void aRecordOfNoChangeIsShownAndNotUndone() {
-        run.belt(0, "history");
+        run.belt(0, "history", "--expand");
         assertThat(run.out).contains("secret word unchanged");
         run.belt(0, "undo", "--plan");
         assertThat(run.out).startsWith("~ service web");
