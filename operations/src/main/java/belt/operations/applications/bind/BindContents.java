@@ -184,7 +184,7 @@ final class BindContents {
                         .filter(each -> each.source().equals(root) && !each.mount().readOnly())
                         .findFirst()
                         .orElse(bind);
-        return "belt compose -p %s run --rm --no-deps -u 0 --entrypoint chown %s -R UID:GID %s"
+        return "belt compose run --project-name %s --rm --no-deps -u 0 --entrypoint chown %s -R UID:GID %s"
                 .formatted(
                         stack,
                         writer.service().substring(stack.length() + 1),
