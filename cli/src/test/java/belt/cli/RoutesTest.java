@@ -2,10 +2,14 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.HttpsKeys;
 import belt.client.ServiceSummary;
+import belt.core.Deadline;
+import belt.model.state.HttpsKeyRotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +78,7 @@ class RoutesTest {
         String plain = "{host: a.test, path: /api, https: false}";
         deploy(0, "shop", "b.test", plain);
         assertThat(run.out)
-                .contains("shop_b is served at http://a.test/api")
+                .contains("shop_b is routed at http://a.test/api")
                 .doesNotContain("https://");
         assertThat(run.err).contains("b.test has no certificate: no public CA", "belt why shop_a");
         run.belt(0, "why", "b.test");
@@ -84,6 +88,23 @@ class RoutesTest {
         assertThat(run.err).contains("b.test/ leads to shop_a already");
 
         deploy(0, "shop", plain, "");
-        assertThat(run.out).contains("shop_a is served at http://a.test/api");
+        assertThat(run.out).contains("shop_a is routed at http://a.test/api");
+    }
+
+    @Test
+    void aKeyRotationCompletesInAClusterWithoutRoutes() throws InterruptedException {
+        var keys = new HttpsKeys(world.served().nodes().api());
+        keys.rotate("first");
+        assertThat(
+                        Deadline.in(Duration.ofMinutes(1))
+                                .await(
+                                        Duration.ofMillis(20),
+                                        () -> keys.status().pending().isEmpty()))
+                .isTrue();
+        var stored = keys.manager().resources().list(HttpsKeyRotation.KIND);
+        keys.rotate("first");
+        assertThat(keys.manager().resources().list(HttpsKeyRotation.KIND))
+                .hasSize(1)
+                .isEqualTo(stored);
     }
 }

@@ -39,6 +39,17 @@ public final class ResourceClient {
         return fetch(type, "-").isPresent();
     }
 
+    /// @param feature what needs the kind, for the message
+    /// @throws BeltException.Refused if the managers are too old to store it
+    public void requireSupport(ResourceType<?> type, String feature) {
+        if (!supports(type)) {
+            throw new BeltException.Refused(
+                            ClientProblem.NOT_UNDERSTOOD,
+                            "a manager's beltd is too old for " + feature)
+                    .withRemedy("belt upgrade");
+        }
+    }
+
     /// Sorted by name. Empty if the cluster cannot store the kind in any form.
     public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type) {
         return list(type, "");

@@ -5,6 +5,7 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
 
 import belt.client.link.TcpTunnel;
+import belt.model.route.ProbeRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,22 @@ public final class TaskClient {
     /// Checks the role and the node's version as {@link #connect} does, without connecting to the task.
     public void checkConnect(String task, int port) {
         api.requireSupport(() -> api.post(portPath(task, port)));
+    }
+
+    /// Tests a route through a proxy task on this client's node.
+    ///
+    /// @return the proxy's HTTP status; empty if the node's beltd is too old
+    public Optional<Integer> probeRoute(String task, ProbeRequest request) {
+        return api.find(
+                        "/belt/v1/tasks/"
+                                + word(task)
+                                + "/route-probe?host="
+                                + word(request.host())
+                                + "&path="
+                                + word(request.path())
+                                + "&protocol="
+                                + request.protocol().text())
+                .map(json -> (int) json.number("Status"));
     }
 
     private static String portPath(String task, int port) {

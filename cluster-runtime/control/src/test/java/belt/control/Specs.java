@@ -107,7 +107,10 @@ public final class Specs {
                 List.of(),
                 NodeDescription.FILES,
                 NodeDescription.NETWORKS,
-                NodeDescription.HTTPS);
+                NodeDescription.HTTPS,
+                NodeDescription.PROXY_OPTIONS,
+                NodeDescription.VOLUMES,
+                NodeDescription.STATE_RESOURCES);
     }
 
     /// The service on networks.

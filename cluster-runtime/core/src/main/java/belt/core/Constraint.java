@@ -3,6 +3,7 @@ package belt.core;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One placement constraint, `node.labels.zone==a` (swarm-semantics §3.4). Values are compared without regard to case and
 /// without patterns.
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 public record Constraint(String key, Attribute attribute, boolean equal, String value) {
     /// What a constraint asks of a node.
     public enum Attribute {
+        /// The value can list alternatives, separated by `|`.
         ID("node.id"),
         HOSTNAME("node.hostname"),
         /// Compared with an address or a range, not by {@link #accepts}.
@@ -93,6 +95,9 @@ public record Constraint(String key, Attribute attribute, boolean equal, String 
 
     /// Whether a node that has this at the attribute meets it.
     public boolean accepts(String actual) {
+        if (attribute == Attribute.ID && value.indexOf('|') >= 0) {
+            return Stream.of(value.split("\\|")).anyMatch(actual::equalsIgnoreCase) == equal;
+        }
         return actual.equalsIgnoreCase(value) == equal;
     }
 

@@ -76,6 +76,9 @@ public record NodeDescription(
     /// As a manager, the node stores belt's own state as resources instead of cluster labels and secrets.
     public static final String STATE_RESOURCES = "state-resources";
 
+    /// As the leader, the node supports proxy settings, wildcard and h2c routes, HTTPS key rotation and lists of ids in `node.id`.
+    public static final String PROXY_OPTIONS = "proxy-options";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -248,6 +251,10 @@ public record NodeDescription(
 
     public boolean knowsLookups() {
         return features.contains(LOOKUPS);
+    }
+
+    public boolean knowsProxyOptions() {
+        return features.contains(PROXY_OPTIONS);
     }
 
     public boolean knowsHttps() {

@@ -93,7 +93,9 @@ class HttpsIT extends SharedCluster {
                     http-request return status 200 content-type text/plain lf-string "%[env(NAME)]:%fp %[path] %[req.fhdr(x-forwarded-for)] %[req.hdr(x-forwarded-proto)]"
               echo:
                 content: |
+                  read -r method rest
                   while read -r line && [ $${#line} -gt 1 ]; do :; done
+                  [ $$method = GET ] || { printf 'HTTP/1.0 200 OK\\r\\n\\r\\n'; exit; }
                   printf 'HTTP/1.1 101 Switching Protocols\\r\\nConnection: upgrade\\r\\nUpgrade: websocket\\r\\n'
                   printf 'Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\\r\\n\\r\\n'
                   exec cat
@@ -104,6 +106,21 @@ class HttpsIT extends SharedCluster {
             "ask() { curl -sS -m 30 --noproxy '*' --cacert trusted --connect-to ::$(<$1): \"${@:2}\"; }\n";
 
     private static final String DEPLOY = "belt stack deploy --resolve-image never shop 2>&1";
+
+    /// A second stack, with one route to a closed port.
+    private static final String OTHER =
+            """
+            services:
+              web:
+                image: app
+                command: [nc, -ll, -p, "80", -e, sh, -c, 'read -r line; printf "HTTP/1.0 200 OK\\r\\n\\r\\n"']
+                stop_signal: SIGKILL
+                deploy: {replicas: 3, update_config: {monitor: 1s}}
+                x-belt: {routes: [{host: "*.second.test", https: false, port: $PORT}]}
+            """;
+
+    private static final String DEPLOY_OTHER =
+            "belt stack deploy --timeout 2m --resolve-image never -c other.yaml other 2>&1";
 
     private final Terminal sh = new Terminal();
 
@@ -154,7 +171,10 @@ class HttpsIT extends SharedCluster {
                         "shop_web is served at https://shop.test/",
                         "shop_api is served at https://shop.test/api");
         everyNodeServesEveryRoute();
+        aClosedPortIsNotAnnouncedAsServed();
         changesLoseNoRequest();
+        settingsComeFromTheClusterFile();
+        drainingTheOnlyProxyNodeLosesNoRequest();
         aNewLeaderFinishesTheOrder();
 
         sh.ok("belt docker stack rm shop");
@@ -225,6 +245,10 @@ class HttpsIT extends SharedCluster {
                 .startsWith("two:80")
                 .contains(sh.ok("sed -n 2p next.crt"));
         assertThat(sh.ok("belt why nowhere.test")).contains("next attempt at");
+        assertThat(sh.ok("belt stack rm -y other; PORT=80 " + DEPLOY_OTHER))
+                .as("while the WebSocket's proxy is still attached to the removed network")
+                .contains("other_web is served at http://*.second.test/");
+        sh.ok("belt stack rm -y other");
         sh.ok("belt service update --force belt-proxy; rm loading");
         load.end().succeeds();
         for (String log : List.of("get.log", "post.log", "new.log")) {
@@ -233,6 +257,51 @@ class HttpsIT extends SharedCluster {
                     .containsExactly("one 200", "two 200");
         }
         assertThat(sh.ok("cat socket.log")).endsWith("still open");
+    }
+
+    private void aClosedPortIsNotAnnouncedAsServed() throws IOException {
+        operator.file("other.yaml", OTHER);
+        String reason = "other_web accepts no connections on port 99";
+        assertThat(sh.ok("PORT=99 " + DEPLOY_OTHER)).contains(reason).doesNotContain("served at");
+        assertThat(sh.ok("belt why a.second.test")).contains(reason);
+    }
+
+    private void settingsComeFromTheClusterFile() throws Exception {
+        operator.file(
+                "demo.yaml",
+                """
+                cluster: demo
+                machines: [{name: "node[1:3]", role: manager}]
+                proxy: {trusted_proxies: [%s], access_log: true}
+                """
+                        .formatted(sh.ok("cat host")));
+        sh.ok("belt up -y demo.yaml");
+        sh.await(
+                ASK + "ask node1 -H 'X-Forwarded-For: 192.0.2.1' https://shop.test/",
+                "two:80 / 192.0.2.1 https");
+        sh.await("belt logs --tail 5 belt-proxy | grep -o -m1 192.0.2.1", "192.0.2.1");
+    }
+
+    private void drainingTheOnlyProxyNodeLosesNoRequest() throws Exception {
+        String nodes =
+                "belt docker service ps -f desired-state=running --format '{{.Node}}' belt-proxy | sort | xargs";
+        sh.ok("belt node update --label-add belt.proxy=true node2; touch loading");
+        sh.await(nodes, "node2");
+        Running load =
+                sh.begin(
+                        ASK
+                                + """
+                                while [ -e loading ]; do
+                                    ask node1 -o /dev/null -w '%{http_code}\\n' http://any.test/.well-known/belt/health || :
+                                    sleep 0.1
+                                done >health.log 2>&1
+                                """);
+        sh.ok("belt node drain -y node2; rm loading");
+        load.end().succeeds();
+        assertThat(sh.ok("sort -u health.log")).isEqualTo("200");
+        assertThat(sh.ok(nodes)).isEqualTo("node1 node3");
+        sh.ok("belt node update --availability active --label-rm belt.proxy node2");
+        sh.await(nodes, "node1 node2 node3");
     }
 
     /// The CA is frozen once it has signed, before the leader has fetched the certificate, and wakes up when that is dead.

@@ -2,6 +2,8 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
+import belt.client.ResourceClient;
+import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -17,6 +19,12 @@ public final class ClusterChanges {
 
     ClusterClient manager() throws InterruptedException {
         return apis.manager().client();
+    }
+
+    void configureProxy(ProxySettings settings) throws InterruptedException {
+        ResourceClient resources = manager().resources();
+        resources.requireSupport(ProxySettings.KIND, "proxy settings");
+        resources.put(ProxySettings.KIND, ProxySettings.NAME, settings);
     }
 
     void createService(ClusterFile.Service wanted) throws InterruptedException {

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -33,6 +34,9 @@ public record ClusterComparer(
         boolean whole = !UpPlanner.isOutOfSight(file, current);
         List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
         var every = new ArrayList<>(firewalls.around(steps, all));
+        if (whole && !file.proxy().equals(proxySettings(all))) {
+            every.add(new UpStep.ConfigureProxy(file.proxy()));
+        }
         if (whole) {
             every.addAll(groups.steps(file, all));
         }
@@ -44,6 +48,16 @@ public record ClusterComparer(
                 waiting(compose.allServices(), all),
                 whole,
                 risks.of(current, steps, stacks));
+    }
+
+    private ProxySettings proxySettings(CurrentState state) throws InterruptedException {
+        return state.nodes().isEmpty()
+                ? ProxySettings.DEFAULT
+                : apis.manager()
+                        .client()
+                        .resources()
+                        .find(ProxySettings.KIND, ProxySettings.NAME)
+                        .orElse(ProxySettings.DEFAULT);
     }
 
     private static List<PlannedChange> waiting(List<String> services, CurrentState currentState) {

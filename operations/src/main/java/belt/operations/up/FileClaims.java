@@ -89,6 +89,7 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                         labelled,
                         file.compose(),
                         file.project(),
+                        file.proxy(),
                         file.pool(),
                         file.rules()),
                 plan);

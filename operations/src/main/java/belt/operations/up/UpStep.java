@@ -4,6 +4,7 @@ import belt.client.PublishedPort;
 import belt.core.Words;
 import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
+import belt.model.state.ProxySettings;
 import belt.operations.applications.stack.PortExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
@@ -139,6 +140,25 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public void execute(UpTarget target) {
             target.provisioning().add(names, Optional.empty());
+        }
+    }
+
+    record ConfigureProxy(ProxySettings settings) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "proxy",
+                    "settings",
+                    "trusted_proxies %s, proxy_protocol %s, access_log %s"
+                            .formatted(
+                                    settings.trustedProxies(),
+                                    settings.proxyProtocol(),
+                                    settings.accessLog()));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.services().configureProxy(settings);
         }
     }
 

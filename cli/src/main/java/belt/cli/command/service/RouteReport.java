@@ -39,6 +39,13 @@ public final class RouteReport {
                     && each.route().redirect().isEmpty()
                     && !call.out().structured()) {
                 call.out().line(each.service() + " is served at " + each.route().url());
+            } else if (each.stage() == RouteState.Stage.UNTESTED && !call.out().structured()) {
+                call.out()
+                        .line(
+                                each.service()
+                                        + " is routed at "
+                                        + each.route().url()
+                                        + " (not tested)");
             }
         }
     }

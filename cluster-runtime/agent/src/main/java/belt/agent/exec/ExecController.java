@@ -17,6 +17,7 @@ import belt.linux.ProcessNamespaces;
 import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
 import belt.model.Signal;
+import belt.model.route.ProxyLabels;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import java.io.File;
 import java.io.IOException;
@@ -36,6 +37,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration LINGER_INTERVAL = Duration.ofMillis(500);
 
     private final TaskWork work;
     private final ExecFolder folder;
@@ -43,6 +45,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
     private final ExecWatch watch;
     private final StartLimiter startLimiter;
     private final ExecNetwork network;
+    private volatile boolean unlisted;
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
     private volatile boolean drained;
 
@@ -196,12 +199,28 @@ final class ExecController implements Controller, ExecWatch.Watched {
             Duration grace = work.spec().task().container().stopGracePeriod();
             int signal = Signal.number(work.spec().task().container().stopSignal());
             program().ifPresent(program -> program.signal(signal));
-            Deadline.in(grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace)
-                    .await(POLL_INTERVAL, () -> folder.exitCode().isPresent());
+            if (work.spec().container().labels().containsKey(ProxyLabels.LINGERS)) {
+                linger();
+            } else {
+                Deadline.in(grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace)
+                        .await(POLL_INTERVAL, () -> folder.exitCode().isPresent());
+            }
         }
         killAll();
         network.leave(work.id().value());
         return observe(folder.exitCode().orElse(128 + Signal.KILL));
+    }
+
+    /// A replaced proxy keeps its WebSockets open for as long as the leader allows.
+    private void linger() throws InterruptedException {
+        while (!unlisted && folder.exitCode().isEmpty() && folder.process().isPresent()) {
+            Deadline.in(LINGER_INTERVAL).pause(LINGER_INTERVAL);
+        }
+    }
+
+    @Override
+    public void unlisted() {
+        unlisted = true;
     }
 
     private void killAll() throws InterruptedException {

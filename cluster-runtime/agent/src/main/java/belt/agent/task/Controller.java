@@ -21,6 +21,9 @@ public interface Controller {
     /// Stops it with its stop signal, and kills it when the grace time is over. Has no effect if it does not run.
     Observation stop() throws InterruptedException;
 
+    /// Reports that the leader no longer lists the task. Does not block, and may be called during `stop`.
+    default void unlisted() {}
+
     /// Removes its remains; called after `stop`.
     void remove() throws InterruptedException;
 

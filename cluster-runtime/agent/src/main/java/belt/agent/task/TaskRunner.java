@@ -166,6 +166,7 @@ final class TaskRunner {
         try {
             if (!removing) {
                 removing = true;
+                controller().ifPresent(Controller::unlisted);
                 holdSlot();
                 cutShort();
                 wake();

@@ -22,6 +22,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TemplateField;
 import belt.model.TemplateValues;
+import belt.model.route.ProxyLabels;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,6 +65,10 @@ final class EndpointFacts {
         var found = new ArrayList<Endpoint>(task.attachments().size());
         for (NetworkAttachment each : task.attachments()) {
             Network network = view.network(each.network()).orElse(null);
+            if (network == null && isProxy(task, view)) {
+                // A replaced proxy must not keep a removed network's subnet in use on its node.
+                continue;
+            }
             boolean ingress = network != null && network.spec().ingress();
             found.add(
                     new Endpoint(
@@ -78,6 +83,12 @@ final class EndpointFacts {
                             topology.peer(node)));
         }
         return found;
+    }
+
+    private static boolean isProxy(Task task, View view) {
+        return view.spec(task.serviceId(), task.specVersion())
+                .filter(spec -> ProxyLabels.isProxy(spec.labels()))
+                .isPresent();
     }
 
     /// The endpoint of a standalone container.

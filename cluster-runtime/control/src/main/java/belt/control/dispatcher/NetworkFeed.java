@@ -13,6 +13,7 @@ import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Task;
+import belt.model.route.ProxyLabels;
 import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;
@@ -189,9 +190,12 @@ final class NetworkFeed implements EndpointFeed.Networks {
             endpoints.put(endpoint, view);
         }
         Task known = after == null || after.attachments().isEmpty() ? before : after;
-        if (known != null && now.isEmpty()) { // a task has all of its networks, or none
+        if (known != null && now.size() < known.attachments().size()) {
             for (NetworkAttachment each : known.attachments()) {
-                endpoints.remove(new EndpointKey(each.network(), known.id().value()));
+                var key = new EndpointKey(each.network(), known.id().value());
+                if (now.stream().noneMatch(endpoint -> endpoint.key().equals(key))) {
+                    endpoints.remove(key);
+                }
             }
         }
         if (after != null && hasOpenPorts(after)) {
@@ -236,6 +240,11 @@ final class NetworkFeed implements EndpointFeed.Networks {
         } else if (before != null && before.id().equals(wasIngress)) {
             // any other network is removed from a node together with its last task there
             audience.all().forEach(session -> audience.now(session).network(before.id(), null));
+        } else {
+            view.serviceByName(ProxyLabels.SERVICE)
+                    .ifPresent(proxy ->
+                            view.tasksOf(proxy.id())
+                                    .forEach(task -> taskChanged(task, task, view)));
         }
     }
 

@@ -10,6 +10,8 @@ import belt.model.route.Route;
 import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
+import belt.model.state.HttpsKeyRotation;
+import belt.model.state.ProxySettings;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -80,6 +82,7 @@ public final class Https implements AutoCloseable {
     private boolean isNeeded() {
         return store.read(view ->
                 view.services().stream().anyMatch(Https::matters)
+                        || !view.resources(HttpsKeyRotation.KIND).isEmpty()
                         || SystemState.files(view).stream().anyMatch(Https::matters));
     }
 
@@ -124,7 +127,8 @@ public final class Https implements AutoCloseable {
             case Change.OfService(var before, var after) -> matters(before) || matters(after);
             case Change.OfFile(var before, var after) -> matters(before) || matters(after);
             case Change.OfResource(var before, var after) -> matters(before) || matters(after);
-            case Change.OfNode(var before, var after) -> nodes && ProxySpec.matters(before, after);
+            case Change.OfNode(var before, var after) ->
+                    nodes && ProxyPlacement.dependsOn(before, after);
             default -> true;
         };
     }
@@ -141,7 +145,12 @@ public final class Https implements AutoCloseable {
 
     private static boolean matters(@Nullable StoredResource resource) {
         return resource != null
-                && Stream.of(AcmeAccount.KIND, AcmeOrder.KIND, HostCertificate.KIND)
+                && Stream.of(
+                                AcmeAccount.KIND,
+                                AcmeOrder.KIND,
+                                HostCertificate.KIND,
+                                ProxySettings.KIND,
+                                HttpsKeyRotation.KIND)
                         .anyMatch(type -> type.name().equals(resource.kind()));
     }
 

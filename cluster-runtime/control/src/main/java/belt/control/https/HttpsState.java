@@ -19,6 +19,8 @@ import belt.model.route.ProxyLabels;
 import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
+import belt.model.state.HttpsKeyRotation;
+import belt.model.state.ProxySettings;
 import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.store.Proposer;
@@ -27,6 +29,7 @@ import belt.store.SystemState;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +91,51 @@ final class HttpsState {
         return resources.find(AcmeAccount.KIND, AcmeAccount.NAME);
     }
 
+    ProxySettings settings() {
+        return resources
+                .find(ProxySettings.KIND, ProxySettings.NAME)
+                .map(TypedResource::value)
+                .orElse(ProxySettings.DEFAULT);
+    }
+
+    Optional<TypedResource<HttpsKeyRotation>> findRotation() {
+        return resources.find(HttpsKeyRotation.KIND, HttpsKeyRotation.NAME);
+    }
+
+    /// Whether a key rotation asks for this certificate to be replaced.
+    boolean isRetired(TypedResource<HostCertificate> certificate) {
+        return findRotation()
+                .filter(each -> each.value().retired().contains(certificate.secretId()))
+                .isPresent();
+    }
+
+    /// Removes the account and all orders, and retires the issued certificates. Has no effect if one of them changes meanwhile.
+    void startRotation(TypedResource<HttpsKeyRotation> request, List<String> warnings) {
+        List<String> issued =
+                list(HostCertificate.KIND).stream()
+                        .filter(each -> each.value().source() instanceof HostCertificate.Issued)
+                        .map(TypedResource::secretId)
+                        .toList();
+        var changes = new ArrayList<ResourceChange>();
+        changes.add(
+                ResourceChange.put(
+                        HttpsKeyRotation.KIND,
+                        request.name(),
+                        request.meta().version(),
+                        new HttpsKeyRotation(request.value().id(), true, issued, warnings)));
+        findAccount()
+                .ifPresent(each ->
+                        changes.add(
+                                ResourceChange.remove(
+                                        AcmeAccount.KIND, each.name(), each.meta().version())));
+        list(AcmeOrder.KIND)
+                .forEach(each ->
+                        changes.add(
+                                ResourceChange.remove(
+                                        AcmeOrder.KIND, each.name(), each.meta().version())));
+        resources.tryApply(changes);
+    }
+
     void createAccount() {
         Secret key = AcmeKeys.create();
         ensure(
@@ -145,6 +193,7 @@ final class HttpsState {
                 .max(
                         Comparator.comparing((TypedResource<HostCertificate> each) ->
                                         isFrom(each, entry))
+                                .thenComparing(each -> each.meta().createdAt())
                                 .thenComparingLong(each -> each.meta().version()));
     }
 
@@ -157,7 +206,7 @@ final class HttpsState {
         return "belt-"
                 + word
                 + "-"
-                + host.substring(0, Math.min(host.length(), 40))
+                + host.substring(0, Math.min(host.length(), 40)).replace('*', '_')
                 + "-"
                 + Sha256.ofText(host + "\n" + text).substring(0, 12);
     }

@@ -14,6 +14,7 @@ import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeFailure;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
+import belt.model.state.HttpsKeyRotation;
 import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.store.Proposer;
@@ -51,6 +52,9 @@ final class Orders implements Duty {
 
     private static final int MAX_PROBLEM = 400;
 
+    /// The CA is asked despite a failing name check after this many checks, which take about 8 minutes.
+    private static final long NAME_CHECKS = 7;
+
     private final Store store;
     private final HttpsState state;
     private final InstantSource clock;
@@ -76,6 +80,13 @@ final class Orders implements Duty {
 
     @Override
     public Optional<Instant> run() {
+        Optional<TypedResource<HttpsKeyRotation>> request =
+                state.findRotation().filter(each -> !each.value().started());
+        if (request.isPresent()) {
+            state.startRotation(
+                    request.get(), state.findAccount().map(this::deactivate).orElse(List.of()));
+            return Optional.of(clock.instant());
+        }
         List<TypedResource<HostCertificate>> certificates = state.list(HostCertificate.KIND);
         var times = new ArrayList<Instant>();
         var wanted = new HashSet<String>();
@@ -86,6 +97,7 @@ final class Orders implements Duty {
             Instant renewal =
                     HttpsState.best(certificates, entry)
                             .filter(stored -> HttpsState.isFrom(stored, entry))
+                            .filter(stored -> !state.isRetired(stored))
                             .map(Orders::renewal)
                             .orElse(Instant.EPOCH);
             if (renewal.isAfter(clock.instant())) {
@@ -104,6 +116,27 @@ final class Orders implements Duty {
             disconnect();
         }
         return times.stream().min(Comparator.naturalOrder());
+    }
+
+    /// A CA remembers validated names, so the old key could otherwise still get certificates for them.
+    ///
+    /// @return a sentence for each CA at which this failed
+    private List<String> deactivate(TypedResource<AcmeAccount> account) {
+        var warnings = new ArrayList<String>();
+        var directories = new HashSet<String>();
+        for (RouteTable.Entry entry : store.read(RouteTable::of).secured().values()) {
+            if (!entry.isOwn()
+                    && !entry.acme().refuses(entry.route().host())
+                    && directories.add(entry.acme().directory())) {
+                try {
+                    client(entry, account).deactivate();
+                } catch (OrderFailed e) {
+                    warnings.add("the old ACME account was not deactivated: " + describe(e));
+                }
+            }
+        }
+        disconnect();
+        return warnings;
     }
 
     private static Instant renewal(TypedResource<HostCertificate> certificate) {
@@ -153,6 +186,10 @@ final class Orders implements Duty {
                             ? advance(entry, order, account.get())
                             : place(entry, order, account.get()));
         } catch (OrderFailed e) {
+            if (clients.values().stream().anyMatch(AcmeClient::isDeactivated)) {
+                // as after restoring a backup from before a key rotation
+                state.removeUnused(AcmeAccount.KIND, account.get());
+            }
             disconnect(); // the CA may have lost the account too
             return Optional.of(postpone(entry, order, e));
         }
@@ -164,13 +201,27 @@ final class Orders implements Duty {
             TypedResource<AcmeAccount> account)
             throws OrderFailed {
         String host = entry.route().host();
-        Optional<String> problem = nameCheck.apply(host, account.value().thumbprint());
+        Optional<String> problem =
+                checksName(order.value())
+                        ? nameCheck.apply(host, account.value().thumbprint())
+                        : Optional.empty();
         if (problem.isPresent()) {
             throw new OrderFailed(AcmeFailure.NAME, problem.get(), Instant.EPOCH);
         }
         state.update(order, order.value().placed(client(entry, account).place(host)));
         LOG.info("ordered a certificate for {} at {}", host, entry.acme().directory());
         return poll(order, clock.instant());
+    }
+
+    /// The leader may see another DNS or CDN response than the CA does, so its check only delays a first certificate.
+    private boolean checksName(AcmeOrder order) {
+        return order.count(AcmeFailure.NAME)
+                        < NAME_CHECKS << Math.min(order.count(AcmeFailure.REFUSED), 20)
+                && state.list(HostCertificate.KIND).stream()
+                        .map(TypedResource::value)
+                        .noneMatch(each ->
+                                each.host().equals(order.host())
+                                        && each.source() instanceof HostCertificate.Issued);
     }
 
     private Instant advance(
@@ -180,9 +231,16 @@ final class Orders implements Duty {
             throws OrderFailed {
         AcmeClient.Progress progress =
                 client(entry, account)
-                        .advance(order.value().url(), state.key(AcmeOrder.KIND, order));
+                        .advance(
+                                order.value().url(),
+                                order.value().challenged(),
+                                state.key(AcmeOrder.KIND, order));
         Instant now = clock.instant();
         return switch (progress) {
+            case AcmeClient.Progress.Challenged _ -> {
+                state.update(order, order.value().withChallengePosted());
+                yield poll(order, now.plus(POLL_INTERVAL));
+            }
             case AcmeClient.Progress.Waiting(Instant notBefore) -> {
                 Duration pause =
                         Duration.between(order.meta().updatedAt(), now)
@@ -253,24 +311,27 @@ final class Orders implements Duty {
 
     private Instant postpone(
             RouteTable.Entry entry, TypedResource<AcmeOrder> order, OrderFailed failure) {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new BeltException.OperationFailed(
-                    CoreProblem.INTERRUPTED, "the leader is stopping");
-        }
+
         int failures = order.value().count(failure.kind());
         Instant retry =
                 later(failure.notBefore(), clock.instant().plus(failure.kind().pause(failures)))
                         .truncatedTo(ChronoUnit.SECONDS);
-        String problem = String.valueOf(failure.getMessage()).replaceAll("[\\s\\p{Cntrl}]+", " ");
-        state.update(
-                order,
-                order.value()
-                        .failed(
-                                failure.kind(),
-                                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)),
-                                retry));
+        String problem = describe(failure);
+        state.update(order, order.value().failed(failure.kind(), problem, retry));
         LOG.warn("no certificate for {} before {}: {}", entry.route().host(), retry, problem);
         return retry;
+    }
+
+    /// The message to store.
+    ///
+    /// @throws BeltException.OperationFailed if the request only failed because the leader is stopping
+    private static String describe(OrderFailed failure) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new BeltException.OperationFailed(
+                    CoreProblem.INTERRUPTED, "the leader is stopping");
+        }
+        String problem = String.valueOf(failure.getMessage()).replaceAll("[\\s\\p{Cntrl}]+", " ");
+        return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
     }
 
     private static Instant later(Instant one, Instant other) {

@@ -1,59 +1,55 @@
 package belt.control.https;
 
+import belt.core.BeltException;
 import belt.model.FileKind;
+import belt.model.route.BackendProtocol;
+import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
+import belt.model.state.ProxySettings;
+import belt.net.Cidr;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 
-/// HAProxy's configuration. The same routes give the same text. Of what operators wrote only the components of {@link Route} get here.
+/// HAProxy's configuration. The same routes give the same text. Of what operators wrote only the components of {@link Route} and
+/// parsed address ranges get here.
 ///
 /// @param certificates the names of the secrets by host name
 /// @param thumbprint of the ACME account's key; empty if there is none
 /// @param ipv6 whether published ports arrive by IPv6 too
 record ProxyConfig(
-        RouteTable table, SortedMap<String, String> certificates, String thumbprint, boolean ipv6) {
+        RouteTable table,
+        SortedMap<String, String> certificates,
+        String thumbprint,
+        boolean ipv6,
+        ProxySettings settings) {
     static final String FILE = "/haproxy.cfg";
     static final String LIST = "/certificates.list";
     static final String CHALLENGES = "/.well-known/acme-challenge/";
 
-    private static final String START =
+    static final String HEALTH = "/.well-known/belt/health";
+
+    /// How many trusted proxies in a row are skipped in `X-Forwarded-For`.
+    private static final int MAX_HOPS = 4;
+
+    /// Omits the query, which often contains tokens.
+    private static final String LOG_FORMAT =
             """
-            global
-                uid 65534
-                gid 65534
-                maxconn 20000
-                no strict-limits
-                ssl-default-bind-options ssl-min-ver TLSv1.2
-
-            defaults
-                mode http
-                option idle-close-on-response
-                retries 3
-                timeout connect 2s
-                timeout http-request 20s
-                timeout http-keep-alive 30s
-                timeout client 1m
-                timeout server 5m
-                timeout tunnel 1h
-
-            backend unknown
-                http-request return status 404 content-type text/plain string "no route for this host name and path\\n"
-
-            backend uncertified
-                http-request return status 503 content-type text/plain string "this host name has no certificate yet\\n"
-
-            backend secure
-                http-request redirect code 308 prefix https://%[var(txn.host)]
+            log-format '{"client":"%[var(txn.client)]","peer":"%ci","host":"%[var(txn.host),bytes(0,255),json(utf8s)]",\
+            "method":"%[var(txn.method),json(utf8s)]","path":"%[var(txn.path),json(utf8s)]","status":%ST,"bytes":%B,"ms":%Ta,"state":"%ts"}'\
             """;
 
     String text() {
-        var text = new StringBuilder(START);
+        var text = new StringBuilder(base());
         List<RouteTable.Entry> entries = table.entries();
         for (int i = 0; i < entries.size(); i++) {
             text.append(backends("route" + i, entries.get(i)));
         }
+        text.append(probeFrontend());
         // port 80 comes last: a task counts as running once that is open
         if (!certificates.isEmpty()) {
             text.append(frontend(true));
@@ -65,14 +61,14 @@ record ProxyConfig(
     String list() {
         var text = new StringBuilder("# certificate, host name\n");
         certificates.forEach((host, secret) ->
-                text.append(FileKind.SECRET.path(secret)).append(' ').append(host).append('\n'));
+                text.append(FileKind.SECRET.path(secret) + " " + host + " " + host + ".\n"));
         return text.toString();
     }
 
     private static String backends(String name, RouteTable.Entry entry) {
         Route route = entry.route();
         if (route.redirect().isEmpty()) {
-            return pools(name, entry.address() + ":" + route.port());
+            return pools(name, entry.address() + ":" + route.port(), route.protocol());
         }
         return "\nbackend %s\n    http-request redirect code 308 prefix %s://%s\n"
                 .formatted(name, route.https() ? "https" : "http", route.redirect());
@@ -80,15 +76,22 @@ record ProxyConfig(
 
     /// A task that is to stop gets no new connections for a second before its signal, but requests would still reach it on open ones.
     /// HAProxy cannot limit a connection's age. So six pools take turns for half a second each, and lose their connections in between.
-    private static String pools(String name, String server) {
-        return """
 
-        backend %s
-            http-reuse always
-            use-server pool%%[date(0,ms),div(500),mod(6),add(1)] if TRUE
-            server-template pool 6 %s pool-purge-delay 50ms
-        """
-                .formatted(name, server);
+    private static String pools(String name, String server, BackendProtocol protocol) {
+        var lines = new ArrayList<String>();
+        boolean h2 = protocol == BackendProtocol.H2C;
+        // On a shared HTTP/2 connection, one slow client would stall the others.
+        lines.addAll(
+                h2
+                        ? List.of("http-reuse safe", "timeout server 1h")
+                        : List.of("http-reuse always"));
+        lines.add("use-server pool%[date(0,ms),div(500),mod(6),add(1)] if TRUE");
+        lines.add(
+                "server-template pool 6 "
+                        + server
+                        + " pool-purge-delay 50ms"
+                        + (h2 ? " proto h2" : ""));
+        return section("backend " + name, lines);
     }
 
     private String frontend(boolean tls) {
@@ -104,6 +107,24 @@ record ProxyConfig(
             lines.add("bind :::" + port + " v6only");
         }
         lines.add("bind :" + port);
+        lines.add("monitor-uri " + HEALTH);
+        if (table.entries().stream()
+                .anyMatch(each -> each.route().protocol() == BackendProtocol.H2C)) {
+            // For idle gRPC streams. HAProxy 2.6 cannot set this for one route.
+            lines.add("timeout client 1h");
+        }
+        if (lines.addAll(acl("sends_proxy src", settings.proxyProtocol()))) {
+            lines.add("tcp-request connection expect-proxy layer4 if sends_proxy");
+        }
+        lines.add("http-request set-var(txn.host) req.hdr(host),field(1,:),rtrim(.),lower");
+        lines.addAll(forwardedHeaders(scheme));
+        if (settings.accessLog()) {
+            lines.add("log stdout len 16384 format raw daemon");
+            lines.add("option dontlognull");
+            lines.add(LOG_FORMAT);
+            lines.add("http-request set-var(txn.method) method");
+            lines.add("http-request set-var(txn.path) path,bytes(0,1024)");
+        }
         if (!thumbprint.isEmpty()) {
             // the answer to a challenge is its token and the account's thumbprint, so no node needs
             // to be told of one
@@ -116,30 +137,81 @@ record ProxyConfig(
                             + CHALLENGES
                             + "[A-Za-z0-9_-]+$ }");
         }
-        lines.add("http-request set-var(txn.host) req.hdr(host),field(1,:),lower");
+        lines.addAll(routing(tls));
+        return section("frontend " + scheme, lines);
+    }
+
+    /// The client is the last address in the chain that is not a trusted proxy. Anything before it could be forged.
+    private List<String> forwardedHeaders(String scheme) {
+        var lines = new ArrayList<String>();
+        lines.add("http-request set-var(txn.client) src");
+        String setScheme = "http-request set-header X-Forwarded-Proto ";
+        if (lines.addAll(acl("trusted var(txn.client) -m ip", settings.trustedProxies()))) {
+            lines.add("http-request set-var(txn.scheme) str(" + scheme + ")");
+            lines.add(
+                    "http-request set-var(txn.scheme) str(https) if trusted { req.hdr(x-forwarded-proto,-1) -i -m str https }");
+            lines.add(setScheme + "%[var(txn.scheme)]");
+            var condition = new StringBuilder(" if trusted");
+            for (int hop = 1; hop <= MAX_HOPS; hop++) {
+                String address = "req.hdr_ip(x-forwarded-for,-" + hop + ")";
+                condition.append(" { ").append(address).append(" -m found }");
+                lines.add("http-request set-var(txn.client) " + address + condition);
+            }
+        } else {
+            lines.add(setScheme + scheme);
+        }
         lines.add("http-request del-header Forwarded");
         lines.add("http-request del-header X-Forwarded-Host");
         lines.add("http-request del-header X-Real-IP");
-        lines.add("http-request set-header X-Forwarded-For %[src]");
-        lines.add("http-request set-header X-Forwarded-Proto " + scheme);
+        lines.add("http-request set-header X-Forwarded-For %[var(txn.client)]");
+        return lines;
+    }
 
+    /// One line for each range, because HAProxy limits the words in a line.
+    private static List<String> acl(String test, List<String> ranges) {
+        return ranges.stream()
+                .flatMap(each -> Cidr.find(each).stream())
+                .map(range -> "acl " + test + " " + range)
+                .toList();
+    }
+
+    /// See {@link ProxyLabels#PROBE_PORT}. Response rules do not apply to HAProxy's own errors.
+    private String probeFrontend() {
+        var lines = new ArrayList<String>();
+        lines.add("bind 127.0.0.1:" + ProxyLabels.PROBE_PORT);
+        lines.add("http-request set-var(txn.host) req.hdr(host)");
+        lines.add("http-request replace-header Host ^[*](.*) 'belt-probe\\1'");
+        lines.add("http-response return status 204");
+        lines.addAll(routing(true));
+        return section("frontend probe", lines);
+    }
+
+    private List<String> routing(boolean tls) {
+        var lines = new ArrayList<String>();
         for (int i = 0; i < table.entries().size(); i++) {
             lines.addAll(rules("route" + i, table.entries().get(i).route(), tls));
         }
         lines.add("default_backend unknown");
-        return lines.stream()
-                .collect(Collectors.joining("\n    ", "\nfrontend " + scheme + "\n    ", "\n"));
+        return lines;
     }
 
     private List<String> rules(String name, Route route, boolean tls) {
         var lines = new ArrayList<String>();
-        String condition = " if { var(txn.host) -m str " + route.host() + " }";
+        String condition =
+                route.isWildcard()
+                        ? " if { var(txn.host),field(2,.,0) -m str "
+                                + route.host().substring(2)
+                                + " }"
+                        : " if { var(txn.host) -m str " + route.host() + " }";
         if (!route.path().equals("/")) {
             lines.add("acl " + name + " path " + route.path());
             lines.add("acl " + name + " path_beg " + route.path() + "/");
             condition += " " + name;
         }
         if (route.https() && !tls && route.redirect().isEmpty()) {
+            if (!settings.trustedProxies().isEmpty()) {
+                lines.add("use_backend " + name + condition + " { var(txn.scheme) -m str https }");
+            }
             lines.add(
                     "use_backend "
                             + (certificates.containsKey(route.host()) ? "secure" : "uncertified")
@@ -148,5 +220,18 @@ record ProxyConfig(
             lines.add("use_backend " + name + condition);
         }
         return lines;
+    }
+
+    private static String section(String title, List<String> lines) {
+        return "\n" + title + "\n    " + String.join("\n    ", lines) + "\n";
+    }
+
+    private static String base() {
+        try (InputStream in =
+                Objects.requireNonNull(ProxyConfig.class.getResourceAsStream("base.cfg"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new BeltException.Bug("cannot read base.cfg", e);
+        }
     }
 }

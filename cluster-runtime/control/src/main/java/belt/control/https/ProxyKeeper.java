@@ -5,6 +5,7 @@ import belt.control.ops.RouteChecks;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
 import belt.model.FileReference;
+import belt.model.Placement;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
@@ -62,17 +63,26 @@ final class ProxyKeeper implements Duty {
         secured.forEach((host, entry) ->
                 HttpsState.best(all, entry).ifPresent(stored -> shown.put(host, stored)));
         Optional<Service> proxy = store.read(ProxySpec::find);
+        ProxyPlacement nodes = store.read(view -> ProxyPlacement.of(view, clock.instant()));
+        ReplacedProxies replaced = store.read(view -> ReplacedProxies.of(view, clock.instant()));
+        if (!replaced.expired().isEmpty()) {
+            LOG.info("closing the connections of {} replaced proxies", replaced.expired().size());
+            services.deleteTasks(replaced.expired());
+        }
         if (!table.entries().isEmpty()) {
-            apply(spec(table, shown), proxy);
+            apply(spec(table, shown, nodes.placement()), proxy);
         } else if (proxy.isPresent()) {
             LOG.info("removing the proxy: no service has a route");
             services.remove(proxy.get().id());
         }
         state.removeUnusedConfigs();
         all.stream()
-                .filter(stored -> !isKept(stored.value(), secured.keySet()))
+                .filter(stored ->
+                        !isKept(stored.value(), secured.keySet()) || state.isRetired(stored))
                 .forEach(stored -> state.removeUnused(HostCertificate.KIND, stored));
-        return Optional.empty();
+        return nodes.handingOver() || replaced.draining()
+                ? Optional.of(clock.instant().plus(MIN_INTERVAL))
+                : Optional.empty();
     }
 
     /// The proxy gets a copy that has been checked, and the operator's secret can go with its stack.
@@ -105,7 +115,9 @@ final class ProxyKeeper implements Duty {
     }
 
     private ServiceSpec spec(
-            RouteTable table, SortedMap<String, TypedResource<HostCertificate>> certificates) {
+            RouteTable table,
+            SortedMap<String, TypedResource<HostCertificate>> certificates,
+            Placement placement) {
         var names = new TreeMap<String, String>();
         certificates.forEach((host, stored) -> names.put(host, stored.name()));
         boolean ipv6 =
@@ -116,7 +128,8 @@ final class ProxyKeeper implements Duty {
                         table,
                         names,
                         state.findAccount().map(account -> account.value().thumbprint()).orElse(""),
-                        ipv6);
+                        ipv6,
+                        state.settings());
         return ProxySpec.of(
                 config,
                 certificates.values().stream()
@@ -125,7 +138,7 @@ final class ProxyKeeper implements Duty {
                 List.of(
                         configuration(ProxyConfig.FILE, config.text()),
                         configuration(ProxyConfig.LIST, config.list())),
-                store.read(ProxySpec::placement));
+                placement);
     }
 
     private FileReference configuration(String target, String text) {

@@ -1,7 +1,5 @@
 package belt.control.https;
 
-import belt.control.constraint.Constraints;
-import belt.core.Constraint;
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.model.ContainerSpec;
@@ -10,7 +8,6 @@ import belt.model.EndpointSpec;
 import belt.model.FailureAction;
 import belt.model.FileReference;
 import belt.model.NetworkAttachmentConfig;
-import belt.model.Node;
 import belt.model.Placement;
 import belt.model.PortConfig;
 import belt.model.Protocol;
@@ -20,6 +17,7 @@ import belt.model.RestartPolicy;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
@@ -29,13 +27,11 @@ import belt.model.route.ProxyLabels;
 import belt.model.route.RouteLabels;
 import belt.store.View;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The proxy as a global service of plain processes. A change starts new processes beside the old ones; published ports turn to them
 /// once they listen, and the old ones finish what they have.
@@ -43,10 +39,7 @@ final class ProxySpec {
     /// The label of its tasks: the thumbprint with which they answer challenges.
     static final String THUMBPRINT = ProxyLabels.PART + ".thumbprint";
 
-    /// Each task takes an address on every routed network, and two during a change.
-    private static final int MAX_NODES = 16;
-
-    /// For downloads and WebSockets that are open at a change.
+    /// Only applies on older nodes, which ignore {@link ProxyLabels#LINGERS}.
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     private static final String SCRIPT =
@@ -115,44 +108,20 @@ final class ProxySpec {
             List<FileReference> secrets,
             List<FileReference> configs) {
         return ContainerSpec.builder()
-                .labels(Map.of(ContainerSpec.AWAIT_PORT, "80", THUMBPRINT, thumbprint))
+                .labels(
+                        Map.of(
+                                ContainerSpec.AWAIT_PORT,
+                                "80",
+                                ProxyLabels.LINGERS,
+                                "true",
+                                THUMBPRINT,
+                                thumbprint))
                 .command(List.of("sh", "-c", script))
                 .stopSignal("SIGUSR1")
                 .stopGracePeriod(GRACE)
                 .secrets(secrets)
                 .configs(configs)
                 .build();
-    }
-
-    /// The nodes with the label; without any, all nodes of a small cluster and the managers of a large one. An older beltd would send
-    /// connections to a proxy that does not listen yet, so such a node only passes them on.
-    static Placement placement(View view) {
-        var constraints = new ArrayList<String>();
-        if (view.nodes().stream().anyMatch(ProxySpec::isChosen)) {
-            constraints.add("node.labels." + ProxyLabels.NODE + "==true");
-        } else if (view.nodes().size() > MAX_NODES) {
-            constraints.add("node.role==manager");
-        }
-        List<Constraint> chosen = Constraints.parse(constraints);
-        view.nodes().stream()
-                .filter(node ->
-                        !node.description().knowsHttps() && Constraints.allMatch(chosen, node))
-                .map(node -> "node.id!=" + node.id().value())
-                .sorted()
-                .forEach(constraints::add);
-        return new Placement(constraints, List.of(), 0, List.of());
-    }
-
-    private static boolean isChosen(Node node) {
-        return "true".equalsIgnoreCase(node.spec().labels().get(ProxyLabels.NODE));
-    }
-
-    /// Whether a change of a node may change {@link #placement}.
-    static boolean matters(@Nullable Node before, @Nullable Node after) {
-        return before == null
-                || after == null
-                || !before.spec().equals(after.spec())
-                || before.description().knowsHttps() != after.description().knowsHttps();
     }
 
     /// Whether the stored spec is the wanted one. An operator may force new tasks.
@@ -187,11 +156,14 @@ final class ProxySpec {
                 .filter(service -> ProxyLabels.isProxy(service.spec().labels()));
     }
 
+    static List<Task> tasks(View view) {
+        return find(view).stream().flatMap(proxy -> view.tasksOf(proxy.id()).stream()).toList();
+    }
+
     /// Whether every task that gets connections answers challenges for this account, and there is one.
     static boolean answersFor(View view, String thumbprint) {
         List<String> answers =
-                find(view).stream()
-                        .flatMap(proxy -> view.tasksOf(proxy.id()).stream())
+                tasks(view).stream()
                         .filter(task ->
                                 task.state() == TaskState.RUNNING
                                         && task.desired() == TaskState.RUNNING)

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /// The routes of all services at one moment.
 ///
-/// @param entries by host name, the longest path first
+/// @param entries by host name with wildcards last, the longest path first
 record RouteTable(List<Entry> entries) {
     /// @param network the id of the network on which the proxy reaches the service
     /// @param address the service's virtual address there
@@ -59,7 +59,8 @@ record RouteTable(List<Entry> entries) {
         return new RouteTable(
                 places.values().stream()
                         .sorted(
-                                Comparator.comparing((Entry entry) -> entry.route().host())
+                                Comparator.comparing((Entry entry) -> entry.route().isWildcard())
+                                        .thenComparing(entry -> entry.route().host())
                                         .thenComparing(
                                                 entry -> entry.route().path(),
                                                 Comparator.reverseOrder()))

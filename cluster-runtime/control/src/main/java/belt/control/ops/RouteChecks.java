@@ -53,6 +53,10 @@ public final class RouteChecks {
             if (!node.description().knowsHttps()) {
                 throw SwarmTexts.managerTooOld("route", "routes", node);
             }
+            if (!node.description().knowsProxyOptions() && Route.needsProxyOptions(spec.labels())) {
+                throw SwarmTexts.managerTooOld(
+                        "route", "wildcard hosts and the key protocol", node);
+            }
         }
         requireRoomForProxy(spec, spec);
         for (Service other : view.services()) {

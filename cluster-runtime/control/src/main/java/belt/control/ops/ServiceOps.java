@@ -288,4 +288,9 @@ public final class ServiceOps {
         }
         commit.of(new Action.RemoveService(id));
     }
+
+    /// Deletes the records of tasks that are stopping, without waiting for them to end.
+    public void deleteTasks(List<Long> numbers) {
+        commit.of(new Action.RemoveTasks(numbers));
+    }
 }

@@ -8,8 +8,10 @@ import belt.control.slot.SlotKey;
 import belt.control.update.Updater;
 import belt.model.Availability;
 import belt.model.Node;
+import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.route.ProxyLabels;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +59,7 @@ final class GlobalReconciler {
         if (node == null) {
             slot.ifPresent(some -> forget(slots, some));
         } else if (!eligible(slots, node)) {
-            slot.ifPresent(some -> stop(slots, some, false));
+            slot.ifPresent(some -> stop(slots, some, isHandingOver(slots, node)));
         } else if (node.spec().availability() == Availability.PAUSE) {
             slot.ifPresent(some -> stop(slots, some, true));
         } else if (slot.filter(this::stands).isPresent()) {
@@ -69,6 +71,14 @@ final class GlobalReconciler {
 
     private boolean eligible(ServiceSlots slots, Node node) {
         return !node.invalid(slots.service().spec().task().runtime())
+                && orchestratorState.meetsConstraints(slots.service(), node);
+    }
+
+    /// The proxy keeps serving on a drained node until its placement excludes that node, which happens once it runs elsewhere.
+    private boolean isHandingOver(ServiceSlots slots, Node node) {
+        ServiceSpec spec = slots.service().spec();
+        return ProxyLabels.isProxy(spec.labels())
+                && !node.isSilent(spec.task().runtime())
                 && orchestratorState.meetsConstraints(slots.service(), node);
     }
 

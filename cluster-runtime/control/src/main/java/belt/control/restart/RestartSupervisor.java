@@ -13,6 +13,7 @@ import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
+import belt.model.route.ProxyLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -145,6 +146,10 @@ public final class RestartSupervisor {
     /// Whether old tasks of the slot are still stopping. A drained node still stops its tasks; a node that is down
     /// reports nothing more about them.
     private boolean oldOnesLeft(ServiceSlots slots, Slot slot) {
+        if (ProxyLabels.isProxy(slots.service().spec().labels())) {
+            return false; // replaced proxies can run for days, and hold nothing that a new one
+                          // needs
+        }
         for (Task task : slot.tasks()) {
             boolean there = task.number() != 0 && !task.state().terminal();
             if (there

@@ -10,6 +10,7 @@ import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.route.Route;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Proposer;
@@ -158,6 +159,11 @@ public final class Roles implements AutoCloseable {
         }
         if (!node.knowsStateResources() && SystemState.isMigrated(view)) {
             return tooOld(node, "state format");
+        }
+        if (!node.knowsProxyOptions()
+                && view.services().stream()
+                        .anyMatch(each -> Route.needsProxyOptions(each.spec().labels()))) {
+            return tooOld(node, "wildcard and h2c routes");
         }
         if (cluster == null) {
             return Optional.empty();

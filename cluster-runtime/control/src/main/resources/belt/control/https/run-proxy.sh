@@ -8,4 +8,10 @@ trap 'exit 0' USR1 # lets an installation finish when the task is replaced
     fi
 ) 9>/run/belt-proxy.lock
 command -v haproxy >/dev/null || { echo 'haproxy is not on this node, and could not be installed' >&2; exit 1; }
+PROXY_ROOT=/run/belt-proxy-root
+mkdir -p "$PROXY_ROOT"
+# Buffers of 72 KiB may take a quarter of the node's memory.
+read -r _ memory_kib _ </proc/meminfo
+PROXY_BUFFERS=$((memory_kib / 4 / 72))
+export PROXY_ROOT PROXY_BUFFERS
 exec haproxy -db -f "$BELT_FILES/haproxy.cfg"

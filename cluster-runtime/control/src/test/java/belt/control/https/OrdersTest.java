@@ -2,14 +2,21 @@ package belt.control.https;
 
 import static belt.control.https.RoutedCluster.routed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.control.FakeClock;
+import belt.control.https.acme.AcmeClient;
 import belt.core.Deadline;
 import belt.model.FileKind;
 import belt.model.ServiceId;
+import belt.model.TypedResource;
+import belt.model.route.Acme;
+import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
+import belt.model.state.HttpsKeyRotation;
+import belt.pki.Pem;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
@@ -20,6 +27,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +54,7 @@ class OrdersTest {
     private Optional<String> nameProblem = Optional.empty();
     @TempDir private Path folder;
     private int port;
+    private boolean slowValidation;
     private @Nullable Process pebble;
 
     @BeforeEach
@@ -88,6 +97,10 @@ class OrdersTest {
                         .redirectOutput(folder.resolve("log").toFile());
         builder.environment()
                 .putAll(Map.of("PEBBLE_VA_ALWAYS_VALID", "1", "PEBBLE_VA_NOSLEEP", "1"));
+        if (slowValidation) {
+            builder.environment()
+                    .putAll(Map.of("PEBBLE_VA_NOSLEEP", "0", "PEBBLE_VA_SLEEPTIME", "100000"));
+        }
         pebble = builder.start();
         assertThat(
                         Deadline.in(Duration.ofMinutes(1))
@@ -171,6 +184,7 @@ class OrdersTest {
         assertThat(Duration.between(clock.instant(), renewal).toDays()).isBetween(59L, 60L);
 
         clock.advanceTo(renewal);
+        nameProblem = Optional.of("the name check must not block a renewal");
         finishOrder();
         assertThat(shown()).isNotEqualTo(first);
         assertThat(world.own.list(HostCertificate.KIND)).hasSize(1);
@@ -208,6 +222,67 @@ class OrdersTest {
         startCa(", \"domainBlocklist\": [\"shop.test\"]");
         assertThat(pauses(5)).containsExactly(120L, 240L, 480L, 960L, 1920L);
         assertThat(problem()).contains("forbidden by policy");
+    }
+
+    @Test
+    void postsAChallengeOnce() throws Exception {
+        slowValidation = true;
+        startCa("");
+        for (int i = 0; i < 6; i++) {
+            clock.advanceTo(step());
+        }
+        assertThat(logged("Pulled a task from the Tasks queue")).isEqualTo(1);
+        assertThat(problem()).isEmpty();
+    }
+
+    @Test
+    void asksTheCaEventuallyIfOnlyTheLeaderCannotResolveTheName() throws Exception {
+        startCa("");
+        nameProblem = Optional.of("no address");
+        pauses(7);
+        assertThat(logged("Added order")).isZero();
+        finishOrder();
+    }
+
+    @Test
+    void aRotationDeactivatesTheAccountAndReplacesEachCertificateOnce() throws Exception {
+        startCa("");
+        finishOrder();
+        String certificate = shown();
+        TypedResource<AcmeAccount> account = world.own.findAccount().orElseThrow();
+        KeyPair key = world.own.key(AcmeAccount.KIND, account);
+
+        world.put(HttpsKeyRotation.KIND, HttpsKeyRotation.NAME, HttpsKeyRotation.requested("1"));
+        step();
+        assertThat(shown()).isEqualTo(certificate);
+        finishOrder();
+        step();
+
+        assertThat(shown()).isNotEqualTo(certificate);
+        assertThat(world.own.list(HostCertificate.KIND)).hasSize(1);
+        assertThat(logged("Added order")).isEqualTo(2);
+        assertThat(world.own.findRotation().orElseThrow().value().warnings()).isEmpty();
+        try (AcmeClient old = client(key)) {
+            assertThatThrownBy(() -> old.place("shop.test")).hasMessageContaining("deactivated");
+        }
+    }
+
+    @Test
+    void replacesAnAccountThatWasDeactivated() throws Exception {
+        startCa("");
+        try (AcmeClient client =
+                client(world.own.key(AcmeAccount.KIND, world.own.findAccount().orElseThrow()))) {
+            client.deactivate();
+        }
+        clock.advanceTo(step());
+        finishOrder();
+    }
+
+    private AcmeClient client(KeyPair key) throws IOException {
+        return new AcmeClient(
+                new Acme("https://127.0.0.1:" + port + "/dir", "", ""),
+                Pem.certificates(Files.readString(folder.resolve("ca.crt"))),
+                key);
     }
 
     /// Pebble has no limits.

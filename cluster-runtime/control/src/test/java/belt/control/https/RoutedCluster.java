@@ -8,6 +8,7 @@ import belt.control.SteppedCluster;
 import belt.control.allocator.PortAllocator;
 import belt.control.ops.FileOps;
 import belt.control.ops.NetworkOps;
+import belt.control.ops.ResourceOps;
 import belt.control.ops.RouteChecks;
 import belt.control.ops.ServiceOps;
 import belt.core.Bytes;
@@ -21,6 +22,8 @@ import belt.model.ManagerPeer;
 import belt.model.Meta;
 import belt.model.NetworkSpec;
 import belt.model.Node;
+import belt.model.ResourceChange;
+import belt.model.ResourceType;
 import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceSpec;
@@ -104,12 +107,20 @@ final class RoutedCluster {
         cluster.settle();
     }
 
+    <T extends Record> void put(ResourceType<T> type, String name, T value) {
+        new ResourceOps(cluster.store, cluster.log).apply(ResourceChange.put(type, name, 0, value));
+    }
+
     Service proxy() {
         return cluster.store.read(ProxySpec::find).orElseThrow();
     }
 
     String configuration() {
-        String name = proxy().spec().task().container().configs().getFirst().name();
+        return config(0);
+    }
+
+    String config(int index) {
+        String name = proxy().spec().task().container().configs().get(index).name();
         return cluster.store.read(view -> RouteChecks.text(view, FileKind.CONFIG, name));
     }
 

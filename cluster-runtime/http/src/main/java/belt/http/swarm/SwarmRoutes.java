@@ -38,6 +38,7 @@ import belt.http.swarm.service.ClaimsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
+import belt.http.swarm.service.RouteProbeApi;
 import belt.http.swarm.service.ServicesApi;
 import belt.http.swarm.service.TaskForwardApi;
 import belt.http.swarm.service.TasksApi;
@@ -97,6 +98,7 @@ public final class SwarmRoutes {
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
+        new RouteProbeApi(local).addTo(router);
         new LogsApi(gate, logs, clock).addTo(router);
         new InfoApi(local, engine, own).addTo(router);
         var finder = new NetworkFinder(gate, local, engine);

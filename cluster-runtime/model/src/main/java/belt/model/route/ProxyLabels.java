@@ -23,6 +23,12 @@ public final class ProxyLabels {
     /// On the service, followed by the id of a routed service: {@link RouteLabels#digest} of what is configured.
     public static final String SERVES = PART + ".serves.";
 
+    /// On its tasks: a stopping task ignores its grace period, and runs until it exits or the leader deletes it.
+    public static final String LINGERS = PART + ".lingers";
+
+    /// A port on the proxy's own loopback address. It forwards requests like port 443, and responds with 204 if the backend responded.
+    public static final int PROBE_PORT = 81;
+
     private ProxyLabels() {}
 
     /// Whether the service with these labels is the proxy.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Requests for a host name and a path, and what becomes of them. A service has its routes as labels: `belt.route.NAME.host`, and so on
 /// for each component. No instance has a character that means something in a proxy's configuration.
 ///
-/// @param host in lower case
+/// @param host in lower case; a leading `*.` matches any one label
 /// @param path `/`, or whole segments without a slash at the end
 /// @param port of the service's tasks, which speak plain HTTP there
 /// @param redirect the host name to which clients are sent instead; empty for none
@@ -27,7 +27,8 @@ public record Route(
         String redirect,
         boolean https,
         String certificate,
-        String key) {
+        String key,
+        BackendProtocol protocol) {
     public static final String PREFIX = "belt.route.";
     public static final int DEFAULT_PORT = 80;
 
@@ -42,11 +43,11 @@ public record Route(
     private static final Pattern LABEL =
             Pattern.compile(
                     Pattern.quote(PREFIX)
-                            + "([A-Za-z0-9_-]+)\\.(host|path|port|redirect|https|certificate|key)");
+                            + "([A-Za-z0-9_-]+)\\.(host|path|port|redirect|https|certificate|key|protocol)");
 
     /// @throws IllegalArgumentException if a component is wrong, or they contradict each other
     public Route {
-        host = host(host);
+        host = hostPattern(host);
         path = path(path);
         redirect = redirect.isEmpty() ? "" : host(redirect);
         if (redirect.equals(host)) {
@@ -58,6 +59,31 @@ public record Route(
         if (certificate.isEmpty() && !key.isEmpty()) {
             throw new IllegalArgumentException(host + " has a key and no certificate");
         }
+        if (host.startsWith("*.") && https && certificate.isEmpty()) {
+            throw new IllegalArgumentException(
+                    host + " is a wildcard, which needs your own certificate or https: false");
+        }
+    }
+
+    /// As {@link #host(String)}, but also accepts a wildcard such as `*.example.com`.
+    public static String hostPattern(String text) {
+        return text.startsWith("*.") ? "*." + host(text.substring(2)) : host(text);
+    }
+
+    public boolean isWildcard() {
+        return host.startsWith("*.");
+    }
+
+    public boolean matchesHost(String name) {
+        return host.equalsIgnoreCase(name)
+                || host.equalsIgnoreCase(name.replaceFirst("^[^.]+", "*"));
+    }
+
+    /// Whether the labels use wildcards or `protocol`. An older leader would stop serving all routes of such a service.
+    public static boolean needsProxyOptions(Map<String, String> labels) {
+        return find(labels).stream().anyMatch(Route::isWildcard)
+                || labels.keySet().stream()
+                        .anyMatch(label -> label.startsWith(PREFIX) && label.endsWith(".protocol"));
     }
 
     /// The name in lower case.
@@ -65,7 +91,7 @@ public record Route(
     /// @throws IllegalArgumentException with words that follow the text in a message
     public static String host(String text) {
         if (text.startsWith("*.")) {
-            throw new IllegalArgumentException("a wildcard: give each host name a route");
+            throw new IllegalArgumentException("a wildcard, where one host name is required");
         }
         String name = text.toLowerCase(Locale.ROOT);
         boolean valid =
@@ -126,7 +152,7 @@ public record Route(
                                     + RouteLabels.shown(label)
                                     + " is none of "
                                     + PREFIX
-                                    + "NAME.host, path, port, redirect, https, certificate and key");
+                                    + "NAME.host, path, port, redirect, https, certificate, key and protocol");
                 }
                 names.add(parts.group(1));
             }
@@ -156,7 +182,7 @@ public record Route(
 
     private static Route read(Map<String, String> labels, String prefix) {
         return new Route(
-                RouteLabels.read(labels, prefix + "host", "", Route::host),
+                RouteLabels.read(labels, prefix + "host", "", Route::hostPattern),
                 RouteLabels.read(labels, prefix + "path", "/", Route::path),
                 RouteLabels.read(
                         labels, prefix + "port", Integer.toString(DEFAULT_PORT), Route::port),
@@ -164,7 +190,8 @@ public record Route(
                         labels, prefix + "redirect", "", text -> text.isEmpty() ? "" : host(text)),
                 RouteLabels.read(labels, prefix + "https", "true", Route::flag),
                 labels.getOrDefault(prefix + "certificate", ""),
-                labels.getOrDefault(prefix + "key", ""));
+                labels.getOrDefault(prefix + "key", ""),
+                RouteLabels.read(labels, prefix + "protocol", "http", BackendProtocol::parse));
     }
 
     /// What no two routes share: `shop.example.com/api`.

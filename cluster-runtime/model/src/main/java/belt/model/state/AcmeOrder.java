@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// @param url the CA's URL for the order; empty until the CA has accepted it
 /// @param problem why the last attempt failed; empty if it did not
 /// @param retryAt the time of the next attempt; null while one is in progress, or if retrying cannot help
+/// @param challenged whether the CA has been asked to validate the order at `url`
 public record AcmeOrder(
         String host,
         String directory,
         String url,
         String problem,
         @Nullable Instant retryAt,
-        List<FailureCount> failures) {
+        List<FailureCount> failures,
+        boolean challenged) {
     public static final ResourceType<AcmeOrder> KIND =
             new ResourceType<>(
                     "acme-order",
@@ -32,6 +34,21 @@ public record AcmeOrder(
 
     public AcmeOrder {
         failures = failures.stream().sorted(Comparator.comparing(FailureCount::cause)).toList();
+    }
+
+    /// An order whose challenge has not been posted.
+    public AcmeOrder(
+            String host,
+            String directory,
+            String url,
+            String problem,
+            @Nullable Instant retryAt,
+            List<FailureCount> failures) {
+        this(host, directory, url, problem, retryAt, failures, false);
+    }
+
+    public AcmeOrder withChallengePosted() {
+        return new AcmeOrder(host, directory, url, "", null, failures, true);
     }
 
     public int count(AcmeFailure cause) {
@@ -49,7 +66,8 @@ public record AcmeOrder(
         var counts = new ArrayList<>(failures);
         counts.removeIf(each -> each.cause() == cause);
         counts.add(new FailureCount(cause, count(cause) + 1));
+        boolean open = cause != AcmeFailure.REFUSED;
         return new AcmeOrder(
-                host, directory, cause == AcmeFailure.REFUSED ? "" : url, message, retry, counts);
+                host, directory, open ? url : "", message, retry, counts, open && challenged);
     }
 }

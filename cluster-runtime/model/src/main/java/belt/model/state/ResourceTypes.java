@@ -21,11 +21,13 @@ public final class ResourceTypes {
                     GroupPolicy.KIND,
                     GroupStatus.KIND,
                     HostCertificate.KIND,
+                    HttpsKeyRotation.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,
                     NodeVolumes.KIND,
                     OperationRecord.KIND,
+                    ProxySettings.KIND,
                     StackReleases.KIND);
 
     private ResourceTypes() {}

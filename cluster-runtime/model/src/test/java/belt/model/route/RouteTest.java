@@ -25,8 +25,8 @@ class RouteTest {
                                         "x",
                                         "y")))
                 .containsExactly(
-                        new Route("shop.test", "/", 80, "", true, "", ""),
-                        new Route("shop.test", "/api", 80, "", true, "", ""));
+                        new Route("shop.test", "/", 80, "", true, "", "", BackendProtocol.HTTP),
+                        new Route("shop.test", "/api", 80, "", true, "", "", BackendProtocol.HTTP));
     }
 
     @ParameterizedTest
@@ -41,7 +41,8 @@ class RouteTest {
                 "-f",
                 "a..test",
                 "a.test.",
-                "*.test",
+                "*.*.test",
+                "a*.test",
                 "10.0.0.1",
                 "a.test:80",
                 "a#b",

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.core.yaml.YamlNode;
 import belt.model.route.Acme;
+import belt.model.route.BackendProtocol;
 import belt.model.route.Route;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,9 @@ final class RouteKeys {
             Shape.keys(
                     Map.of(
                             "host",
-                            HOST,
+                            part -> part.read(Route::hostPattern),
+                            "protocol",
+                            part -> part.read(text -> BackendProtocol.parse(text).text()),
                             "path",
                             part -> part.read(Route::path),
                             "port",
@@ -56,11 +59,11 @@ final class RouteKeys {
     private static Map<String, String> shortForm(String text) {
         int slash = text.indexOf('/');
         return slash < 0
-                ? Map.of("host", Route.host(text))
+                ? Map.of("host", Route.hostPattern(text))
                 : new TreeMap<>(
                         Map.of(
                                 "host",
-                                Route.host(text.substring(0, slash)),
+                                Route.hostPattern(text.substring(0, slash)),
                                 "path",
                                 Route.path(text.substring(slash))));
     }

@@ -13,6 +13,7 @@ import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.VolumeIdentity;
+import belt.model.route.ProxyLabels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -233,6 +234,9 @@ public final class Forecast {
             if (removed.contains(node.key())) {
                 abandon(node);
             }
+            if (open.isEmpty() && drained.contains(node.key())) {
+                strandProxy(node);
+            }
             if (!movesVolumes) {
                 claims.groupsOn(node).forEach(group -> settleClaims(group, node, open));
             }
@@ -264,6 +268,25 @@ public final class Forecast {
         changed.clear();
         drained.clear();
         removed.clear();
+    }
+
+    /// Applications keep running on paused nodes, but the proxy cannot start there.
+    private void strandProxy(PlannedNode from) {
+        if (nodes.values().stream()
+                .map(PlannedNode::present)
+                .noneMatch(node ->
+                        node != null
+                                && node.ready()
+                                && node.availability() == Availability.PAUSE
+                                && !drained.contains(node.id()))) {
+            return;
+        }
+        services.values().stream()
+                .filter(service -> ProxyLabels.isProxy(service.labels()))
+                .filter(proxy ->
+                        tasks.live(from.key()).stream()
+                                .anyMatch(task -> task.serviceId().equals(proxy.id())))
+                .forEach(proxy -> strand(proxy, List.of(), from, "no other node is active"));
     }
 
     /// Reassigns default claims whose services all have to leave their node, and records a conflict for other claims that a new spec excludes.

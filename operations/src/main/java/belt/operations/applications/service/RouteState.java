@@ -11,6 +11,10 @@ public record RouteState(String service, Route route, Stage stage, String proble
     public enum Stage {
         /// Requests are served. A renewal may fail all the same.
         SERVED,
+        /// The proxy is ready, but no node could test the service.
+        UNTESTED,
+        /// The proxy is ready, but the service does not respond to it.
+        NO_RESPONSE,
         /// The cluster is at work, and nothing has failed.
         COMING,
         FAILING

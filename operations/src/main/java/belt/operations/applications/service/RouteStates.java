@@ -37,14 +37,19 @@ public final class RouteStates {
     /// For the installation of the proxy on a slow machine and an order.
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+    /// A task without a health check counts as running before it listens.
+    private static final Duration BACKEND_TIMEOUT = Duration.ofSeconds(20);
+
     private final ClusterClient client;
+    private final BackendProbes probes;
     private final Optional<ServiceSummary> proxy;
     private final List<TaskSummary> tasks;
     private final List<TypedResource<HostCertificate>> certificates;
     private final List<TypedResource<AcmeOrder>> orders;
     private final Instant now;
 
-    private RouteStates(ClusterClient client, Instant now) {
+    private RouteStates(ClusterClient client, Instant now, BackendProbes probes) {
+        this.probes = probes;
         this.proxy =
                 client.services()
                         .find(ProxyLabels.SERVICE)
@@ -61,10 +66,18 @@ public final class RouteStates {
     /// Asks nothing if the services have no route.
     public static List<RouteState> of(
             ClusterClient client, List<ServiceSummary> services, Instant now) {
+        return of(client, services, now, new BackendProbes(_ -> Optional.empty()));
+    }
+
+    private static List<RouteState> of(
+            ClusterClient client,
+            List<ServiceSummary> services,
+            Instant now,
+            BackendProbes probes) {
         if (services.stream().noneMatch(service -> Route.anyIn(service.labels()))) {
             return List.of();
         }
-        var states = new RouteStates(client, now);
+        var states = new RouteStates(client, now, probes);
         return services.stream()
                 .flatMap(service ->
                         Route.find(service.labels()).stream()
@@ -77,6 +90,8 @@ public final class RouteStates {
             Apis apis, Collection<String> names, InstantSource clock, Progress progress)
             throws InterruptedException {
         Deadline deadline = Deadline.in(TIMEOUT);
+        Deadline backends = Deadline.in(BACKEND_TIMEOUT);
+        BackendProbes probes = BackendProbes.through(apis);
         var said = new HashSet<String>();
         while (true) {
             ClusterClient client = apis.manager().client();
@@ -84,14 +99,18 @@ public final class RouteStates {
                     client.services().list().stream()
                             .filter(each -> names.contains(each.name()))
                             .toList();
-            List<RouteState> states = of(client, services, clock.instant());
+            List<RouteState> states = of(client, services, clock.instant(), probes);
+            probes.forgetFailures();
             List<String> awaited =
                     states.stream()
                             .filter(each -> each.stage() == Stage.COMING)
                             .map(RouteState::problem)
                             .toList();
             awaited.stream().filter(said::add).forEach(progress::note);
-            if (awaited.isEmpty() || !deadline.pause(INTERVAL)) {
+            boolean starting =
+                    !backends.passed()
+                            && states.stream().anyMatch(each -> each.stage() == Stage.NO_RESPONSE);
+            if ((awaited.isEmpty() && !starting) || !deadline.pause(INTERVAL)) {
                 return states;
             }
         }
@@ -127,9 +146,24 @@ public final class RouteStates {
                                     : " waits for the proxy to start"),
                     WHY_PROXY);
         }
-        return route.https()
-                ? secured(service.name(), route, proxy.get())
-                : new RouteState(service.name(), route, Stage.SERVED, "", "");
+        RouteState ready =
+                route.https()
+                        ? secured(service.name(), route, proxy.get())
+                        : new RouteState(service.name(), route, Stage.SERVED, "", "");
+        if (ready.stage() != Stage.SERVED || !route.redirect().isEmpty()) {
+            return ready;
+        }
+        return service.running() > 0
+                ? probes.check(ready, client, serving)
+                : new RouteState(
+                        service.name(),
+                        route,
+                        Stage.FAILING,
+                        route.place()
+                                + " is not served: "
+                                + service.name()
+                                + " has no running task",
+                        "");
     }
 
     private String leadersLog() {

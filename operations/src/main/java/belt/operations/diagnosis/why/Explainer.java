@@ -155,9 +155,12 @@ public final class Explainer {
         return services.stream()
                 .flatMap(service ->
                         Route.find(service.labels()).stream()
-                                .filter(route -> route.host().equalsIgnoreCase(host))
-                                .map(route -> Map.entry(route.path(), service)))
-                .min(Map.Entry.comparingByKey())
+                                .filter(route -> route.matchesHost(host))
+                                .map(route -> Map.entry(route, service)))
+                .min(
+                        Map.Entry.comparingByKey(
+                                Comparator.comparing(Route::isWildcard)
+                                        .thenComparing(route -> route.path())))
                 .map(Map.Entry::getValue);
     }
 

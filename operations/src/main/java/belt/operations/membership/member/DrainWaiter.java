@@ -6,6 +6,9 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
+import belt.model.Availability;
+import belt.model.TaskState;
+import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.service.StallDetector;
@@ -50,7 +53,7 @@ public final class DrainWaiter {
                 ClusterClient client = apis.manager().client();
                 // in this order: a task that is being stopped still counts for its service
                 boolean ending = anyEnds(client, ids);
-                missing = missing(client, before, stalls);
+                missing = missing(client, ids, before, stalls);
                 if (missing.isEmpty() && !ending) {
                     return;
                 }
@@ -80,13 +83,36 @@ public final class DrainWaiter {
                 .anyMatch(id -> client.nodes().require(id).ready());
     }
 
+    /// Whether the proxy serves on another node, or no node could take it.
+    private static boolean hasProxyMoved(
+            ClusterClient client, ServiceSummary proxy, Set<String> ids) {
+        return client.tasks().list(Map.of("service", List.of(proxy.id()))).stream()
+                        .anyMatch(task ->
+                                task.running()
+                                        && task.desired() == TaskState.RUNNING
+                                        && !ids.contains(task.nodeId()))
+                // An older leader does not move it.
+                || !proxy.spec().container().labels().containsKey(ProxyLabels.LINGERS)
+                || client.nodes().list().stream()
+                        .noneMatch(node ->
+                                node.ready()
+                                        && node.knowsRoutes()
+                                        && node.availability() == Availability.ACTIVE);
+    }
+
     /// Names of services with fewer running tasks than before.
     private Set<String> missing(
-            ClusterClient client, Map<String, Long> before, Map<String, StallDetector> stalls) {
+            ClusterClient client,
+            Set<String> ids,
+            Map<String, Long> before,
+            Map<String, StallDetector> stalls) {
         var missing = new HashSet<String>();
         for (ServiceSummary service : client.services().list()) {
             Long wanted = before.get(service.id());
-            if (wanted == null || service.running() >= Math.min(wanted, service.desired())) {
+            if (wanted == null
+                    || (ProxyLabels.isProxy(service.labels())
+                            ? hasProxyMoved(client, service, ids)
+                            : service.running() >= Math.min(wanted, service.desired()))) {
                 continue;
             }
             missing.add(service.name());

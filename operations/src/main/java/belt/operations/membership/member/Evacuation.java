@@ -10,6 +10,7 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
+import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.relocation.ClaimReassigner;
@@ -193,14 +194,15 @@ public final class Evacuation {
     }
 
     /// How many tasks the services that run on these nodes have; not those with a task on every node, nor tasks that
-    /// wait for a volume on these nodes.
+    /// wait for a volume on these nodes. The proxy is included.
     private static Map<String, Long> running(ClusterClient client, Set<String> ids) {
         List<TaskSummary> tasks = DrainWaiter.runningOn(client, ids);
         Set<String> claimed = claimedOn(client, ids);
         Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
         return client.services().list().stream()
                 .filter(service -> here.contains(service.id()))
-                .filter(service -> service.spec().replicated())
+                .filter(service ->
+                        service.spec().replicated() || ProxyLabels.isProxy(service.labels()))
                 .collect(
                         Collectors.toMap(
                                 ServiceSummary::id,

@@ -1,6 +1,7 @@
 package belt.operations.up.clusterfile;
 
 import belt.model.ServiceSpec;
+import belt.model.state.ProxySettings;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
@@ -28,6 +29,7 @@ public record ClusterFile(
         List<Service> services,
         List<String> compose,
         Optional<String> project,
+        ProxySettings proxy,
         PoolRequest pool,
         GroupRules rules) {
     public ClusterFile {
@@ -76,6 +78,7 @@ public record ClusterFile(
                 services,
                 compose,
                 project,
+                proxy,
                 pool,
                 rules);
     }

@@ -26,6 +26,7 @@ public final class ClusterFileReader {
                     "machines",
                     "services",
                     "compose",
+                    ProxyKeys.KEY,
                     "project",
                     GroupKeys.KEY,
                     PoolRequest.KEY,
@@ -104,6 +105,7 @@ public final class ClusterFileReader {
                         services,
                         compose(label, top),
                         project(label, top),
+                        ProxyKeys.read(top.get(ProxyKeys.KEY)),
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups));
         if (file.managers() == 0) {
@@ -226,7 +228,7 @@ public final class ClusterFileReader {
         };
     }
 
-    private static boolean yesOrNo(String text) {
+    static boolean yesOrNo(String text) {
         return switch (text) {
             case "true", "yes" -> true;
             case "false", "no", "none" -> false;

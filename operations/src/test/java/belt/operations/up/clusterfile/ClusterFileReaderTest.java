@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.model.Resources;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.state.ProxySettings;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.List;
@@ -190,5 +191,19 @@ class ClusterFileReaderTest {
             assertThatThrownBy(() -> ClusterFileReader.parse("a.yaml", file))
                     .hasMessageContaining(pool + " has loopback");
         }
+    }
+
+    @Test
+    void readsProxySettingsAndRejectsWhatIsNoRange() {
+        String file = "cluster: a\nmachines: [{name: n, role: manager}]\nproxy: ";
+        assertThat(
+                        ClusterFileReader.parse(
+                                        "belt.yaml",
+                                        file + "{trusted_proxies: [192.0.2.1], access_log: true}")
+                                .proxy())
+                .isEqualTo(new ProxySettings(List.of("192.0.2.1/32"), List.of(), true));
+        assertThatThrownBy(
+                        () -> ClusterFileReader.parse("belt.yaml", file + "{proxy_protocol: true}"))
+                .hasMessageContainingAll("belt.yaml:3", "not an IP address or range");
     }
 }

@@ -4,6 +4,7 @@ import belt.model.route.Acme;
 import belt.model.state.AcmeFailure;
 import belt.pki.Pem;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.security.KeyPair;
@@ -27,6 +28,7 @@ import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
+import org.shredzone.acme4j.exception.AcmeUnauthorizedException;
 
 /// One account at one CA (RFC 8555). No call waits for the CA's work, and each may be repeated. Used by one thread.
 public final class AcmeClient implements AutoCloseable {
@@ -34,6 +36,9 @@ public final class AcmeClient implements AutoCloseable {
     public sealed interface Progress {
         /// @param notBefore when the CA wants to be asked again; long ago if it has not said
         record Waiting(Instant notBefore) implements Progress {}
+
+        /// The CA has been asked to validate the name.
+        record Challenged() implements Progress {}
 
         /// @param chain in PEM
         record Issued(String chain) implements Progress {}
@@ -47,6 +52,7 @@ public final class AcmeClient implements AutoCloseable {
     private final KeyPair account;
     private final CaSession session;
     private @Nullable Login login;
+    private boolean deactivated;
 
     /// @param roots by which the CA's server is trusted; none for the public ones
     public AcmeClient(Acme acme, List<X509Certificate> roots, KeyPair account) {
@@ -64,13 +70,19 @@ public final class AcmeClient implements AutoCloseable {
 
     /// Takes the next step that an order needs.
     ///
+    /// @param challenged whether the challenge was posted before. It stays pending during validation, and is posted once (RFC 8555 §7.5.1)
     /// @param key of the certificate
-    public Progress advance(String url, KeyPair key) throws OrderFailed {
+    public Progress advance(String url, boolean challenged, KeyPair key) throws OrderFailed {
         return ask(login -> {
             Order order = login.bindOrder(URI.create(url).toURL());
             Instant notBefore = order.fetch().orElse(Instant.EPOCH);
             switch (order.getStatus()) {
-                case PENDING -> prove(order);
+                case PENDING -> {
+                    if (!challenged) {
+                        prove(order);
+                        return new Progress.Challenged();
+                    }
+                }
                 case READY -> order.execute(key);
                 case PROCESSING -> {}
                 case VALID -> {
@@ -91,10 +103,41 @@ public final class AcmeClient implements AutoCloseable {
                                 .findChallenge(Http01Challenge.class)
                                 .orElseThrow(() -> refused("it offers no challenge by HTTP"));
                 if (challenge.getStatus() == Status.PENDING) {
-                    challenge.trigger();
+                    trigger(challenge);
                 }
             }
         }
+    }
+
+    private static void trigger(Challenge challenge) throws AcmeException {
+        try {
+            challenge.trigger();
+        } catch (AcmeServerException e) {
+            // A conflict means that an earlier request arrived, but its response was lost.
+            if (e.getProblem().asJSON().get("status").map(value -> value.asInt()).orElse(0)
+                    != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    /// Makes the account unusable for good.
+    public void deactivate() throws OrderFailed {
+        try {
+            ask(login -> {
+                login.getAccount().deactivate();
+                return true;
+            });
+        } catch (OrderFailed e) {
+            if (!deactivated) {
+                throw e;
+            }
+        }
+    }
+
+    /// Whether a request has failed because the account is deactivated.
+    public boolean isDeactivated() {
+        return deactivated;
     }
 
     private static String reason(Order order) {
@@ -114,6 +157,9 @@ public final class AcmeClient implements AutoCloseable {
             }
             return request.send(login);
         } catch (AcmeException e) {
+            deactivated |=
+                    e instanceof AcmeUnauthorizedException
+                            && String.valueOf(e.getMessage()).contains("deactivated");
             throw failure(e);
         } catch (AcmeLazyLoadingException e) {
             throw failure(e.getCause() instanceof AcmeException cause ? cause : e);
@@ -128,7 +174,14 @@ public final class AcmeClient implements AutoCloseable {
         if (!acme.email().isEmpty()) {
             builder.addEmail(acme.email());
         }
-        return builder.createLogin(session);
+        try {
+            return builder.createLogin(session);
+        } catch (AcmeNetworkException e) {
+            if (!session.switchToProxy()) {
+                throw e;
+            }
+            return builder.createLogin(session);
+        }
     }
 
     private OrderFailed failure(Exception e) {

@@ -2,6 +2,8 @@ package belt.control.https.acme;
 
 import belt.core.BeltException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
@@ -9,6 +11,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.shredzone.acme4j.Session;
@@ -18,18 +21,32 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 final class CaSession extends Session {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    private final HttpClient client;
+    private final HttpClient.Builder builder;
+    private HttpClient client;
 
     /// @param roots none for the public ones
     CaSession(String directory, List<X509Certificate> roots) {
         super(URI.create(directory), new GenericAcmeProvider());
-        client =
+        builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NORMAL)
                         .connectTimeout(CONNECT_TIMEOUT)
-                        .sslContext(trusting(roots))
-                        .build();
+                        .sslContext(trusting(roots));
+        client = builder.build();
+    }
+
+    /// Sends further requests through the node's HTTP proxy.
+    ///
+    /// @return false if the node has none for this CA
+    boolean switchToProxy() {
+        Optional<InetSocketAddress> proxy =
+                OutboundProxy.find(OutboundProxy.FILE, getServerUri().getHost());
+        if (proxy.isPresent()) {
+            client.shutdownNow();
+            client = builder.proxy(ProxySelector.of(proxy.get())).build();
+        }
+        return proxy.isPresent();
     }
 
     private static SSLContext trusting(List<X509Certificate> roots) {

@@ -16,6 +16,7 @@ final class OrderSecret extends SecretForm<AcmeOrder> {
     private static final String SOURCE = "belt.https.source";
     private static final String URL = "belt.https.url";
     private static final String PROBLEM = "belt.https.problem";
+    private static final String CHALLENGED = "belt.https.challenged";
     private static final String RETRY = "belt.https.retry";
     private static final String FAILURES = "belt.https.failures.";
 
@@ -40,7 +41,8 @@ final class OrderSecret extends SecretForm<AcmeOrder> {
                         .map(cause ->
                                 new AcmeOrder.FailureCount(cause, number(labels, counter(cause))))
                         .filter(each -> each.count() > 0)
-                        .toList());
+                        .toList(),
+                labels.containsKey(CHALLENGED));
     }
 
     @Override
@@ -60,6 +62,7 @@ final class OrderSecret extends SecretForm<AcmeOrder> {
                                 value.problem(),
                                 RETRY,
                                 Objects.toString(value.retryAt(), "")));
+        labels.put(CHALLENGED, value.challenged() ? "true" : "");
         labels.values().removeIf(String::isEmpty);
         value.failures()
                 .forEach(each -> labels.put(counter(each.cause()), Integer.toString(each.count())));

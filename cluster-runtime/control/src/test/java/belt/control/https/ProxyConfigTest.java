@@ -1,0 +1,281 @@
+package belt.control.https;
+
+import static belt.control.https.RoutedCluster.routed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import belt.core.Deadline;
+import belt.model.FileKind;
+import belt.model.route.BackendProtocol;
+import belt.model.route.ProbeRequest;
+import belt.model.route.ProxyLabels;
+import belt.model.state.ProxySettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the generated configuration in HAProxy, with loopback addresses. `-Dbelt.haproxy=PROGRAM` selects another version.
+class ProxyConfigTest {
+    private static final String HAPROXY = System.getProperty("belt.haproxy", "/usr/sbin/haproxy");
+
+    private static final String APPLICATION =
+            """
+
+            frontend application
+                bind 127.0.0.1:8001
+                bind 127.0.0.1:8002 proto h2
+                http-request return status 503 if { path /broken }
+                http-request return status 200 hdr set-cookie "%[req.fhdr(cookie)]" content-type text/plain string ok if { path /cookie }
+                http-request return status 200 content-type text/plain lf-string "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[fc_http_major]"
+            """;
+
+    private final RoutedCluster world = new RoutedCluster();
+    private final Map<Integer, Integer> ports = new HashMap<>();
+    @TempDir private Path folder;
+    private @Nullable Process haproxy;
+
+    private int port(int configured) {
+        while (!ports.containsKey(configured)) {
+            try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                if (!ports.containsValue(free.getLocalPort())) {
+                    ports.put(configured, free.getLocalPort());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return Objects.requireNonNull(ports.get(configured));
+    }
+
+    private void route(String name, String keys) {
+        world.services.create(
+                routed(
+                        name,
+                        "front",
+                        Stream.of(keys.split(" "))
+                                .map(key -> "route.1." + key)
+                                .toArray(String[]::new)));
+    }
+
+    private void start(ProxySettings settings) throws Exception {
+        assumeTrue(
+                Files.isExecutable(Path.of(HAPROXY))
+                        && "root".equals(System.getProperty("user.name")),
+                "needs root and the package haproxy");
+        RoutedCluster.certificate(folder, "own", "DNS:*.shop.test");
+        String pem = read("own.crt") + read("own.key");
+        world.file(FileKind.SECRET, "own", pem);
+        route("wild", "host=*.shop.test port=8001 certificate=own");
+        route("grpc", "host=grpc.shop.test port=8002 certificate=own protocol=h2c");
+        route("plain", "host=plain.test port=8001 https=false");
+        route("mismatched", "host=mismatched.test port=8002 https=false");
+        route("closed", "host=closed.test port=8003 https=false");
+        world.put(ProxySettings.KIND, ProxySettings.NAME, settings);
+        world.keepProxy();
+
+        Files.writeString(folder.resolve("own.pem"), pem);
+        Files.writeString(
+                folder.resolve("certificates.list"),
+                world.config(1).replaceAll("/run/secrets/\\S+", "own.pem"));
+        Files.writeString(
+                folder.resolve("haproxy.cfg"),
+                Pattern.compile(" [0-9.]*:(\\d+)")
+                        .matcher(world.configuration() + APPLICATION)
+                        .replaceAll(address ->
+                                " 127.0.0.1:" + port(Integer.parseInt(address.group(1)))));
+        var builder =
+                new ProcessBuilder(HAPROXY, "-db", "-f", "haproxy.cfg")
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("log").toFile());
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "BELT_FILES",
+                                ".",
+                                "PROXY_ROOT",
+                                folder.toString(),
+                                "PROXY_BUFFERS",
+                                "1000"));
+        Process started = builder.start();
+        haproxy = started;
+        Deadline.in(Duration.ofMinutes(1))
+                .await(
+                        Duration.ofMillis(20),
+                        () -> !started.isAlive() || !send(80, "GET / HTTP/1.0\r\n\r\n").isEmpty());
+        assertThat(started.isAlive()).as(read("log")).isTrue();
+        assertThat(read("log")).doesNotContain("config :");
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (haproxy != null) {
+            haproxy.destroyForcibly().waitFor();
+        }
+    }
+
+    private String read(String file) {
+        try {
+            return Files.readString(folder.resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String send(int port, String request) {
+        return send("127.0.0.1", port, request);
+    }
+
+    /// Empty if the connection fails.
+    private String send(String source, int port, String request) {
+        try (var socket =
+                new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        port(port),
+                        InetAddress.ofLiteral(source),
+                        0)) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    private String curl(String... words) throws Exception {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                "curl",
+                                "-sS",
+                                "-m30",
+                                "--noproxy",
+                                "*",
+                                "--cacert",
+                                "own.crt",
+                                "--connect-to",
+                                ":80:127.0.0.1:" + port(80),
+                                "--connect-to",
+                                ":443:127.0.0.1:" + port(443)));
+        command.addAll(List.of(words));
+        Process curl =
+                new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        return new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void routesWildcardsHttp2BackendsAndLargeHeaders() throws Exception {
+        start(ProxySettings.DEFAULT);
+        assertThat(curl("https://a.shop.test/")).isEqualTo("127.0.0.1 https 1");
+        assertThat(curl("https://grpc.shop.test/")).isEqualTo("127.0.0.1 https 2");
+        assertThat(curl("-i", "http://a.shop.test/x")).contains("location: https://a.shop.test/x");
+        for (String host : List.of("shop.test", "a.b.shop.test", "ashop.test")) {
+            assertThat(curl("http://" + host)).startsWith("no route");
+        }
+        assertThat(curl("-HHost: Plain.test.:80", "http://plain.test/"))
+                .isEqualTo("127.0.0.1 http 1");
+        assertThat(curl("-i", "http://any.test" + ProxyConfig.HEALTH)).startsWith("HTTP/1.1 200");
+
+        String cookie = "a=" + "x".repeat(65_536);
+        assertThat(
+                        curl("--http1.1", "-i", "-HCookie: " + cookie, "https://a.shop.test/cookie")
+                                .replace(cookie, "ALL"))
+                .contains("set-cookie: ALL");
+        // curl sends no more than 64 KB in all by HTTP/2
+        String smaller = cookie.substring(0, 64_000);
+        assertThat(
+                        curl("-i", "-HCookie: " + smaller, "https://a.shop.test/cookie")
+                                .replace(smaller, "ALL"))
+                .contains("HTTP/2 200", "set-cookie: ALL");
+        assertThat(read("log")).doesNotContain("shop.test");
+    }
+
+    @Test
+    void believesForwardedHeadersOnlyFromTrustedProxies() throws Exception {
+        start(
+                new ProxySettings(
+                        List.of("127.0.0.2", "198.51.100.0/24", "2001:db8:1::/48"),
+                        List.of("127.0.0.3"),
+                        true));
+        String request =
+                "GET /a?token HTTP/1.0\r\nHost: a.shop.test\r\nX-Forwarded-Proto: https\r\nX-Forwarded-For: ";
+        Map.of(
+                        "192.0.2.9, 192.0.2.1",
+                        "192.0.2.1",
+                        "192.0.2.9, 2001:db8::1, 2001:db8:1::1, 198.51.100.7",
+                        "2001:db8::1",
+                        "192.0.2.9\r\nX-Forwarded-For: 192.0.2.2",
+                        "192.0.2.2",
+                        "192.0.2.9, unknown",
+                        "127.0.0.2")
+                .forEach((chain, client) ->
+                        assertThat(send("127.0.0.2", 80, request + chain + "\r\n\r\n"))
+                                .endsWith("\n" + client + " https 1"));
+        String forged = request + "192.0.2.9\r\n\r\n";
+        String plain = forged.replace("a.shop.test", "plain.test");
+        assertThat(send(80, forged)).contains(" 308 ");
+        assertThat(send(80, plain)).endsWith("\n127.0.0.1 http 1");
+
+        String header = "PROXY TCP4 192.0.2.5 192.0.2.6 5000 80\r\n";
+        assertThat(send("127.0.0.3", 80, header + plain)).endsWith("\n192.0.2.5 http 1");
+        assertThat(send("127.0.0.3", 80, plain)).isEmpty();
+        assertThat(send(80, header + plain)).contains(" 400 ");
+        assertThat(
+                        curl(
+                                "--interface",
+                                "127.0.0.3",
+                                "--haproxy-protocol",
+                                "https://a.shop.test/\"last"))
+                .isEqualTo("127.0.0.3 https 1");
+
+        Deadline.in(Duration.ofSeconds(30))
+                .await(Duration.ofMillis(20), () -> read("log").contains("last"));
+        assertThat(read("log"))
+                .doesNotContain("token")
+                .contains(
+                        "/\\\"last",
+                        """
+                        {"client":"192.0.2.1","peer":"127.0.0.2","host":"a.shop.test","method":"GET","path":"\\/a","status":200,\
+                        """);
+    }
+
+    @Test
+    void aProbeSucceedsOnlyIfTheBackendResponds() throws Exception {
+        start(ProxySettings.DEFAULT);
+        Map.of(
+                        new ProbeRequest("*.shop.test", "/", BackendProtocol.HTTP),
+                        204,
+                        new ProbeRequest("plain.test", "/broken", BackendProtocol.HTTP),
+                        204,
+                        new ProbeRequest("grpc.shop.test", "/", BackendProtocol.H2C),
+                        204,
+                        new ProbeRequest("mismatched.test", "/", BackendProtocol.HTTP),
+                        502,
+                        new ProbeRequest("closed.test", "/", BackendProtocol.HTTP),
+                        503)
+                .forEach((probe, status) ->
+                        assertThat(send(ProxyLabels.PROBE_PORT, probe.text()))
+                                .as(probe.host())
+                                .startsWith("HTTP/1.1 " + status));
+    }
+}

@@ -1,0 +1,103 @@
+package belt.operations.applications.service;
+
+import belt.client.ClusterClient;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.model.route.BackendProtocol;
+import belt.model.route.ProbeRequest;
+import belt.model.route.Route;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.service.RouteState.Stage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Tests through a proxy whether the services of routes respond. Used by one thread.
+final class BackendProbes {
+    /// How many other nodes are tried if the manager runs no proxy.
+    private static final int MAX_NODES = 2;
+
+    private record Backend(String service, int port, BackendProtocol protocol) {}
+
+    private final Function<TaskSummary, Optional<ClusterClient>> nodeOf;
+    private final Map<Backend, Optional<Integer>> statuses = new HashMap<>();
+
+    /// @param nodeOf the API of a task's node, if the caller can reach it
+    BackendProbes(Function<TaskSummary, Optional<ClusterClient>> nodeOf) {
+        this.nodeOf = nodeOf;
+    }
+
+    static BackendProbes through(Apis apis) {
+        return new BackendProbes(task -> {
+            try {
+                return Optional.of(
+                        apis.of(
+                                apis.requireMachine(
+                                        apis.manager().client().nodes().require(task.nodeId()))));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return Optional.empty();
+            }
+        });
+    }
+
+    /// Makes the next check repeat the probes that did not succeed.
+    void forgetFailures() {
+        statuses.values().removeIf(status -> status.orElse(0) != ProbeRequest.RESPONDED);
+    }
+
+    /// @param ready the state of a route for which the proxy is ready
+    RouteState check(RouteState ready, ClusterClient manager, List<TaskSummary> proxies) {
+        Route route = ready.route();
+        Optional<Integer> status =
+                statuses.computeIfAbsent(
+                        new Backend(ready.service(), route.port(), route.protocol()),
+                        _ -> probe(route, manager, proxies));
+        if (status.isEmpty()) {
+            return new RouteState(
+                    ready.service(), route, Stage.UNTESTED, ready.problem(), ready.next());
+        }
+        if (status.get() == ProbeRequest.RESPONDED) {
+            return ready;
+        }
+        String reason =
+                switch (status.get()) {
+                    case 503 -> "accepts no connections on port " + route.port();
+                    case 502 ->
+                            "sends no valid response on port "
+                                    + route.port()
+                                    + (route.protocol() == BackendProtocol.HTTP
+                                            ? "; for gRPC, set protocol: h2c"
+                                            : " with protocol h2c");
+                    default -> "does not respond in time on port " + route.port();
+                };
+        return new RouteState(
+                ready.service(),
+                route,
+                Stage.NO_RESPONSE,
+                route.place() + " is not served: " + ready.service() + " " + reason,
+                "belt logs " + ready.service());
+    }
+
+    private Optional<Integer> probe(Route route, ClusterClient manager, List<TaskSummary> proxies) {
+        return Stream.concat(
+                        proxies.stream().map(task -> ask(_ -> Optional.of(manager), task, route)),
+                        proxies.stream().limit(MAX_NODES).map(task -> ask(nodeOf, task, route)))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<Integer> ask(
+            Function<TaskSummary, Optional<ClusterClient>> node, TaskSummary task, Route route) {
+        try {
+            return node.apply(task)
+                    .flatMap(
+                            client -> client.tasks().probeRoute(task.id(), ProbeRequest.of(route)));
+        } catch (BeltException _) {
+            return Optional.empty(); // the task is not on that node, or the node is unreachable
+        }
+    }
+}
