@@ -176,6 +176,9 @@ final class TrainingManager implements AutoCloseable {
         if (request.matches("GET \\S*/images/builder .*")) {
             return "{\"Engine\":\"28.0\",\"Buildx\":\"0.20\"}";
         }
+        if (request.startsWith("POST /belt/v1/images/volumes")) {
+            return "{\"Volumes\":[]}\n";
+        }
         if (request.startsWith("POST /belt/v1/images/")) {
             return BUILT;
         }

@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.agent.bind.FileUser;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -45,7 +46,7 @@ class BindMountsTest {
                         .images()
                         .orElseThrow()
                         .projectFiles()
-                        .prepare(spec.container(), "web")
+                        .prepare(spec.container(), new FileUser("web", 1, false))
                         .getFirst()
                         .source());
     }

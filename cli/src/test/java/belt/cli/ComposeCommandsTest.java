@@ -139,7 +139,10 @@ class ComposeCommandsTest {
         Path other = Files.createDirectories(root.resolve("other/shop")).resolve("compose.yaml");
         Files.writeString(other, "services: {wiki: {image: hello, volumes: ['./data:/b']}}");
         assertThat(run.run("compose", "-f", other.toString(), "up", "-d")).isNotZero();
-        assertThat(run.err).contains("volume shop_bind-data-data together with shop_db");
+        assertThat(run.err)
+                .contains(
+                        "volume shop_bind-data-data together with shop_db",
+                        "as deployed from " + folder);
         compose(0, "down");
         assertThat(compose(0, "down -v --plan")).contains("orders");
         assertThat(run.err).contains("stays in shop_bind-data-data");
@@ -238,5 +241,53 @@ class ComposeCommandsTest {
         assertThat(run.err).contains("--remove-orphans");
         compose(0, "up -d --remove-orphans");
         assertThat(services()).containsExactly("shop_postgres");
+    }
+
+    @Test
+    void aDataBindCanHaveABackup() throws IOException {
+        Files.writeString(folder.resolve("key"), "password");
+        String file =
+                """
+                secrets: {key: {file: key}}
+                services:
+                  db:
+                    image: hello
+                    volumes: [{type: bind, source: ./pgdata, target: /data, x-belt: {backup: {repository: /backups, password: key}}}]
+                """;
+        Files.writeString(folder.resolve("compose.yaml"), file);
+        compose(0, "up -d");
+        assertThat(run.err).contains("shop_bind-pgdata-backup", "backups of shop_bind-data-pgdata");
+        Files.writeString(folder.resolve("compose.yaml"), file.replace("./pgdata", "/srv/pgdata"));
+        compose(2, "up -d");
+        assertThat(run.err).contains("not a data volume of its own");
+    }
+
+    @Test
+    void usesTheLoginForAPrivateImage() throws IOException {
+        run.env.put("DOCKER_CONFIG", root.toString());
+        Files.writeString(
+                root.resolve("config.json"),
+                """
+                {"auths": {"127.0.0.1:5000": {"auth": "YTpi"}}, "credHelpers": {"127.0.0.1:5001": "missing"}}
+                """);
+        write("db: {image: '127.0.0.1:5000/db'}\nweb: {image: '127.0.0.1:5001/web'}");
+        compose(0, "up -d");
+        assertThat(run.err)
+                .contains(
+                        "stores your login for 127.0.0.1:5000",
+                        "continuing without a registry login");
+        assertThat(tasks("db").getFirst().spec().registryAuth()).isNotNull();
+        assertThat(tasks("web").getFirst().spec().registryAuth()).isNull();
+    }
+
+    @Test
+    void aMissingBaseImageIsReportedBeforeAClusterIsCreated() throws IOException {
+        write("web: {build: .}");
+        Files.writeString(folder.resolve("Dockerfile"), "FROM belt.internal/base:1\n");
+        Files.writeString(
+                folder.resolve("new.yaml"),
+                "cluster: other\nprovider: fake\nmachines: [{name: one, role: manager}]\nproject: .\n");
+        run.belt(5, "up", "--plan", "new.yaml");
+        assertThat(run.err).contains("belt.internal/base:1, which a new cluster does not have");
     }
 }

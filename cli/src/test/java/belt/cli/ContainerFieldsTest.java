@@ -166,11 +166,22 @@ class ContainerFieldsTest {
                             "privatePorts",
                             List.of(new PrivatePort("::1", 8080, 80, Protocol.UDP)),
                             "ports: ['[::1]:8080:80/udp']",
-                            "-p [::1]:8080:80/udp"));
+                            "-p [::1]:8080:80/udp"),
+                    new Sample("taskOptions", List.of("resume"), null, null),
+                    new Sample("imageVolumes", List.of("/data"), null, null),
+                    new Sample("inheritedPorts", true, null, null));
 
-    /// The agent implements these itself, or passes them to the engine as labels and mounts.
+    /// belt implements these itself, or passes them to the engine as labels and mounts.
     private static final Set<String> CONVERTED_BY_AGENT =
-            Set.of("labels", "secrets", "configs", "projectMounts", "privatePorts");
+            Set.of(
+                    "labels",
+                    "secrets",
+                    "configs",
+                    "projectMounts",
+                    "privatePorts",
+                    "taskOptions",
+                    "imageVolumes",
+                    "inheritedPorts");
 
     private static final List<RecordComponent> COMPONENTS =
             List.of(ContainerSpec.class.getRecordComponents());

@@ -78,7 +78,7 @@ class StackCommandsTest {
                 folder.resolve("shop.yaml"),
                 "services: {api: {image: hello, deploy: {replicas: 100000000}}}\n");
         run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
-        assertThat(run.err).contains("rpc error", "what this run had made was taken away again");
+        assertThat(run.err).contains("memory holds", "what this run had made was taken away again");
         assertThat(history()).containsExactly("create shop_default", "remove shop_default");
         assertThat(api.services().list()).isEmpty();
         assertThat(api.networks().list())

@@ -1,10 +1,10 @@
 package belt.cli.fake;
 
 import belt.client.JsonObject;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
-import belt.operations.applications.stack.StackSpec;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -19,7 +19,7 @@ final class CannedReleases {
     private final Map<String, String> payloads = new TreeMap<>();
 
     CannedReleases() {
-        ServiceSpec web = ServiceSpec.ofImage("web", "hello:0").withLabel(StackSpec.LABEL, "old");
+        ServiceSpec web = ServiceSpec.ofImage("web", "hello:0").withLabel(StackLabel.NAME, "old");
         var release = new Release(List.of(web), List.of(), List.of(), List.of(), "d1");
         var releases =
                 new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());

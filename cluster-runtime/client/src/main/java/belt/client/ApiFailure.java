@@ -21,11 +21,18 @@ final class ApiFailure {
                     "is not the leader",
                     "rpc error: code = Unavailable");
 
+    /// The API sends this for compatibility with Swarm. It tells an operator nothing.
+    private static final String RPC_PREFIX = "rpc error: code = \\w+ desc = ";
+
     private ApiFailure() {}
 
     static BeltException of(int status, byte[] body, String place) {
         String message = message(body);
-        String said = message.isEmpty() ? place + " answered " + status : message;
+        String said =
+                message.isEmpty()
+                        ? place + " answered " + status
+                        : message.replaceAll(RPC_PREFIX, "");
+        boolean leaderless = NO_LEADER.stream().anyMatch(message::contains);
         return switch (status) {
             case 400 -> new BeltException.InvalidInput(ClientProblem.REFUSED, said);
             case 401, 403 -> new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, said);
@@ -38,11 +45,9 @@ final class ApiFailure {
                             said);
             case 503 ->
                     new BeltException.Unreachable(
-                            isLeaderless(said)
-                                    ? ClientProblem.NO_LEADER
-                                    : ClientProblem.UNAVAILABLE,
+                            leaderless ? ClientProblem.NO_LEADER : ClientProblem.UNAVAILABLE,
                             place + ": " + said);
-            default -> of(said, place);
+            default -> of(said, place, leaderless);
         };
     }
 
@@ -56,17 +61,13 @@ final class ApiFailure {
         return String.valueOf(problem.getMessage()).contains(OUT_OF_SEQUENCE);
     }
 
-    private static BeltException of(String said, String place) {
+    private static BeltException of(String said, String place, boolean leaderless) {
         if (said.contains(OUT_OF_SEQUENCE)) {
             return new BeltException.Conflict(ClientProblem.CONFLICT, said);
         }
-        return isLeaderless(said)
+        return leaderless
                 ? new BeltException.Unreachable(ClientProblem.NO_LEADER, place + ": " + said)
                 : new BeltException.OperationFailed(ClientProblem.FAILED, said);
-    }
-
-    private static boolean isLeaderless(String said) {
-        return NO_LEADER.stream().anyMatch(said::contains);
     }
 
     private static String message(byte[] body) {

@@ -1,11 +1,7 @@
 package belt.client;
 
-import java.util.List;
-
 /// What only the engine of its node knows about a container.
-///
-/// @param anonymousVolumes the paths at which it has volumes that are deleted with it
-public record ContainerDetails(Health health, List<String> anonymousVolumes) {
+public record ContainerDetails(Health health) {
     public enum Health {
         NONE,
         STARTING,
@@ -20,11 +16,6 @@ public record ContainerDetails(Health health, List<String> anonymousVolumes) {
                     case "healthy" -> Health.HEALTHY;
                     case "unhealthy" -> Health.UNHEALTHY;
                     default -> Health.NONE;
-                },
-                json.objects("Mounts").stream()
-                        .filter(mount -> mount.text("Name").matches("[0-9a-f]{64}"))
-                        .map(mount -> mount.text("Destination"))
-                        .sorted()
-                        .toList());
+                });
     }
 }

@@ -130,6 +130,24 @@ public final class ImageClient {
         return imageWork("pull?image=" + word(image), Upload.NOTHING, registryAuth(login), output);
     }
 
+    /// The paths of an image's `VOLUME` instructions.
+    ///
+    /// @param pull whether to pull the image from its registry if the node lacks it
+    public List<String> volumes(String image, boolean pull, Secret login, Consumer<String> output) {
+        JsonObject end =
+                lastLine(
+                        "volumes?image=" + word(image) + "&pull=" + pull,
+                        Upload.NOTHING,
+                        registryAuth(login),
+                        output);
+        if (!end.has("Volumes")) {
+            throw new BeltException.OperationFailed(
+                    ClientProblem.FAILED,
+                    end.has("Error") ? end.text("Error") : api.place() + " sent no result");
+        }
+        return end.texts("Volumes");
+    }
+
     /// Gives an image that some node keeps its name; this manager keeps it too.
     ///
     /// @param image pinned

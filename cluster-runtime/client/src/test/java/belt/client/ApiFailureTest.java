@@ -10,7 +10,9 @@ class ApiFailureTest {
     private static ClientProblem problem(int status, String text) {
         byte[] body = "{\"message\":\"%s\"}".formatted(text).getBytes(StandardCharsets.UTF_8);
         BeltException problem = ApiFailure.of(status, body, "node1");
-        assertThat(problem).hasMessageContaining(text);
+        assertThat(problem)
+                .hasMessageEndingWith(text.replaceFirst(".* desc = ", ""))
+                .hasMessageNotContaining("rpc error");
         return (ClientProblem) problem.code();
     }
 

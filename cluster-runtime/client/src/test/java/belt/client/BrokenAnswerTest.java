@@ -157,7 +157,7 @@ class BrokenAnswerTest {
                 Wire wire = node.wire(Duration.ofMinutes(1))) {
             assertThatThrownBy(() -> wire.ask("GET", "/nodes", new byte[0]))
                     .isInstanceOf(BeltException.Unreachable.class)
-                    .hasMessage(wire.place() + ": " + silent);
+                    .hasMessage(wire.place() + ": the leader at 10.0.0.1 is silent");
             assertThat(wire.ask("GET", "/services", new byte[0]).body())
                     .isEqualTo("[]".getBytes(StandardCharsets.UTF_8));
             assertThat(node.connections()).isEqualTo(1);

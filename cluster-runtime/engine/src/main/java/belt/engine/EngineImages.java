@@ -225,4 +225,18 @@ public final class EngineImages {
     public Path folder() throws InterruptedException {
         return Path.of(api.get("/info").path("DockerRootDir").asText());
     }
+
+    /// The paths of an image's `VOLUME` instructions.
+    ///
+    /// @throws BeltException.NotFound if the engine does not have the image
+    public List<String> volumes(String reference) throws InterruptedException {
+        return api
+                .get("/images/" + reference + "/json")
+                .path("Config")
+                .path("Volumes")
+                .properties()
+                .stream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 }

@@ -38,7 +38,7 @@ public final class ContainerFeatures {
                 components.stream()
                         .filter(component ->
                                 !Objects.equals(value(component, spec), value(component, unset))),
-                TaskOption.words(spec).stream());
+                spec.taskOptions().stream());
     }
 
     private static List<String> withOptions(

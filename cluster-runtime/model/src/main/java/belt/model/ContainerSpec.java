@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 /// @param selinuxRelabel `z` (shared) or `Z` (private), by the target of a bind mount
 /// @param projectMounts the shipped files that some of the mounts contain
 /// @param privatePorts kept apart from the published ports, so that an older version cannot mistake one for a public port
+/// @param taskOptions the words of its {@link TaskOption}s, including those of newer versions
+/// @param imageVolumes the targets of the mounts that belt has added for the image's `VOLUME` instructions
+/// @param inheritedPorts whether a Compose project keeps ports public because `stack deploy` had published them
 public record ContainerSpec(
         String image,
         Map<String, String> labels,
@@ -84,7 +87,10 @@ public record ContainerSpec(
         String ociRuntime,
         Map<String, String> selinuxRelabel,
         List<ProjectMount> projectMounts,
-        List<PrivatePort> privatePorts) {
+        List<PrivatePort> privatePorts,
+        List<String> taskOptions,
+        List<String> imageVolumes,
+        boolean inheritedPorts) {
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 
@@ -111,6 +117,8 @@ public record ContainerSpec(
         devices = List.copyOf(devices);
         deviceRequests = List.copyOf(deviceRequests);
         selinuxRelabel = Map.copyOf(selinuxRelabel);
+        taskOptions = List.copyOf(taskOptions);
+        imageVolumes = List.copyOf(imageVolumes);
     }
 
     /// A builder with nothing set.

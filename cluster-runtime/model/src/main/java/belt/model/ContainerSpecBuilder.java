@@ -45,6 +45,9 @@ public final class ContainerSpecBuilder {
     private String ociRuntime = "";
     private Map<String, String> selinuxRelabel = Map.of();
     private List<PrivatePort> privatePorts = List.of();
+    private List<String> taskOptions = List.of();
+    private List<String> imageVolumes = List.of();
+    private boolean inheritedPorts;
 
     ContainerSpecBuilder() {}
 
@@ -87,6 +90,9 @@ public final class ContainerSpecBuilder {
         ociRuntime = from.ociRuntime();
         selinuxRelabel = from.selinuxRelabel();
         privatePorts = from.privatePorts();
+        taskOptions = from.taskOptions();
+        imageVolumes = from.imageVolumes();
+        inheritedPorts = from.inheritedPorts();
     }
 
     public ContainerSpecBuilder image(String value) {
@@ -279,6 +285,21 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder taskOptions(List<String> value) {
+        taskOptions = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder imageVolumes(List<String> value) {
+        imageVolumes = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder inheritedPorts(boolean value) {
+        inheritedPorts = value;
+        return this;
+    }
+
     public ContainerSpec build() {
         return new ContainerSpec(
                 image,
@@ -318,6 +339,9 @@ public final class ContainerSpecBuilder {
                 ociRuntime,
                 selinuxRelabel,
                 projectMounts,
-                privatePorts);
+                privatePorts,
+                taskOptions,
+                imageVolumes,
+                inheritedPorts);
     }
 }

@@ -5,7 +5,8 @@ package belt.model;
 /// @param source the {@link Mount#source} that gets the files: a volume's name, or the relative path of a read-only bind
 /// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
 /// @param seedOnly whether a volume gets the files only once, rather than with each new version
-public record ProjectMount(String source, String image, boolean seedOnly) {
+/// @param origin the project directory from which this version was first shipped to a volume; empty if unknown
+public record ProjectMount(String source, String image, boolean seedOnly, String origin) {
     /// The name of the bound file or directory, both in the layer and in a volume.
     public static final String CONTENT = "content";
 
@@ -14,6 +15,10 @@ public record ProjectMount(String source, String image, boolean seedOnly) {
 
     /// Follows the stack's name in the name of a volume that replaces a bind.
     public static final String VOLUME_INFIX = "_bind-";
+
+    public ProjectMount(String source, String image, boolean seedOnly) {
+        this(source, image, seedOnly, "");
+    }
 
     /// Whether a claim stands for a directory of its node rather than for a volume.
     public static boolean isNodePath(String claim) {

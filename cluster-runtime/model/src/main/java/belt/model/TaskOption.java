@@ -1,12 +1,11 @@
 package belt.model;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/// The ways in which a task can behave like a container of Docker Compose instead of a task of Swarm. They are listed in a container label,
-/// which Docker's clients preserve, and each is one of the {@link ContainerFeatures}.
+/// The ways in which a task can behave like a container of Docker Compose instead of a task of Swarm. Each
+/// is one of the {@link ContainerFeatures}.
 public enum TaskOption {
     /// Templates in the environment are not expanded, and the variables that identify the task are not added.
     LITERAL_ENV,
@@ -21,12 +20,9 @@ public enum TaskOption {
     /// The node only creates the container. A client attaches to it and starts it.
     CLIENT_START;
 
-    public static final String LABEL = "belt.options";
-
-    /// The options as written, including those of newer versions.
-    public static List<String> words(ContainerSpec spec) {
-        String text = spec.labels().getOrDefault(LABEL, "");
-        return text.isEmpty() ? List.of() : List.of(text.split(","));
+    /// Whether a service was deployed as part of a Compose project.
+    public static boolean followsCompose(ServiceSpec spec) {
+        return KEEP_UNHEALTHY.isSet(spec.container());
     }
 
     public String word() {
@@ -34,14 +30,12 @@ public enum TaskOption {
     }
 
     public boolean isSet(ContainerSpec spec) {
-        return spec.labels().containsKey(LABEL) && words(spec).contains(word());
+        return spec.taskOptions().contains(word());
     }
 
     public ServiceSpec addTo(ServiceSpec spec) {
-        var words = new TreeSet<>(words(spec.container()));
+        var words = new TreeSet<>(spec.container().taskOptions());
         words.add(word());
-        var labels = new HashMap<>(spec.container().labels());
-        labels.put(LABEL, String.join(",", words));
-        return spec.changeContainer(container -> container.labels(labels));
+        return spec.changeContainer(container -> container.taskOptions(List.copyOf(words)));
     }
 }

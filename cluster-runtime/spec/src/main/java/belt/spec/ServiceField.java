@@ -29,7 +29,7 @@ public enum ServiceField {
     PLATFORMS("platforms", "platform"),
     LOG_DRIVER("logging"),
     NETWORKS("networks"),
-    FORCE_UPDATE("force_update"),
+    FORCE_UPDATE("force_update", "forced restarts"),
     IMAGE("image"),
     CONTAINER_LABELS("container_labels", "labels"),
     ENTRYPOINT("entrypoint"),
@@ -47,7 +47,7 @@ public enum ServiceField {
     INIT("init"),
     HOSTS("extra_hosts"),
     MOUNTS("volumes"),
-    PROJECT_MOUNTS("project_files"),
+    PROJECT_MOUNTS("project_files", "bind content"),
     SECRETS("secrets"),
     CONFIGS("configs"),
     HEALTHCHECK("healthcheck"),
@@ -66,7 +66,10 @@ public enum ServiceField {
     DEVICES("devices"),
     DEVICE_REQUESTS("gpus"),
     OCI_RUNTIME("oci_runtime", "runtime"),
-    SELINUX_RELABEL("selinux_relabel", "volumes.bind.selinux");
+    SELINUX_RELABEL("selinux_relabel", "volumes.bind.selinux"),
+    TASK_OPTIONS("task_options", "behaviour"),
+    IMAGE_VOLUMES("image_volumes", "image volume"),
+    INHERITED_PORTS("inherited_ports", "ports kept public");
 
     private final String key;
     private final String label;
@@ -85,7 +88,7 @@ public enum ServiceField {
         return key;
     }
 
-    /// Its path in a compose file, which plans show.
+    /// What plans show: its path in a compose file, or a description if it has none.
     public String label() {
         return label;
     }
@@ -162,6 +165,9 @@ public enum ServiceField {
             case DEVICE_REQUESTS -> container.deviceRequests();
             case OCI_RUNTIME -> container.ociRuntime();
             case SELINUX_RELABEL -> container.selinuxRelabel();
+            case TASK_OPTIONS -> container.taskOptions();
+            case IMAGE_VOLUMES -> container.imageVolumes();
+            case INHERITED_PORTS -> container.inheritedPorts();
         };
     }
 
@@ -259,6 +265,10 @@ public enum ServiceField {
             case OCI_RUNTIME -> to.changeContainer(c -> c.ociRuntime(source.ociRuntime()));
             case SELINUX_RELABEL ->
                     to.changeContainer(c -> c.selinuxRelabel(source.selinuxRelabel()));
+            case TASK_OPTIONS -> to.changeContainer(c -> c.taskOptions(source.taskOptions()));
+            case IMAGE_VOLUMES -> to.changeContainer(c -> c.imageVolumes(source.imageVolumes()));
+            case INHERITED_PORTS ->
+                    to.changeContainer(c -> c.inheritedPorts(source.inheritedPorts()));
         };
     }
 }

@@ -1,6 +1,7 @@
 package belt.spec;
 
 import belt.core.BeltException;
+import belt.model.ProjectMount;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.spec.SpecChanges.Setting;
@@ -144,6 +145,14 @@ final class Settings {
 
     /// A record is written like the value of `--mount`: `type=volume,source=data,target=/data`.
     private static String element(Object value) {
+        if (value instanceof ProjectMount files) {
+            // the origin is left out: another checkout is not a change
+            return files.source()
+                    + (files.seedOnly() ? ", seeded once, " : ", ")
+                    + (files.image().isEmpty()
+                            ? "empty"
+                            : "version " + files.image().replaceFirst(".*:([0-9a-f]+)@.*", "$1"));
+        }
         return value instanceof Record record
                 ? ofRecord(record).stream()
                         .map(each -> each.label() + "=" + String.join(" ", each.words()))

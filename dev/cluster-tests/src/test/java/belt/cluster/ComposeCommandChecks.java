@@ -26,6 +26,7 @@ final class ComposeCommandChecks {
         compose.compose("up -d");
         belt.compose("up -d");
         await(PAGE, "one first");
+        belt.compose("exec -T web cp /version /kept/first");
         Assertions.assertAll(
                 () -> behavesAsCompose("exec -T -u app -w /site -e EXTRA=1"),
                 () -> behavesAsCompose("run --rm -T --no-deps -u app -w /site -e EXTRA=1"),
@@ -33,7 +34,8 @@ final class ComposeCommandChecks {
                 this::portForwardReachesAnUnpublishedPort,
                 this::logsFollowAnUpdate,
                 this::failedDeploymentsChangeNothing,
-                this::rollbackRestoresImagesAndFilesWithoutMigrating);
+                this::rollbackRestoresImagesAndFilesWithoutMigrating,
+                this::imageVolumesLastUntilTheyAreDeleted);
     }
 
     private void behavesAsCompose(String command) {
@@ -120,6 +122,20 @@ final class ComposeCommandChecks {
         belt.compose("rollback -y");
         await(PAGE, "one first");
         assertThat(belt.ok("compose exec -T web cat /state/migrations")).isEqualTo("one\ntwo");
+    }
+
+    private void imageVolumesLastUntilTheyAreDeleted() throws InterruptedException {
+        assertThat(belt.ok("compose exec -T web cat /kept/first")).isEqualTo("one");
+        String starts =
+                "for i in 1 2; do compose exec -T --index $i cache cat /var/lib/redis/starts </dev/null || true; echo; done | xargs";
+        await(starts, "x x");
+        belt.run("compose exec -T --index 2 cache touch /tmp/crash");
+        await(starts, "x xx");
+        belt.compose("up -d --force-recreate cache");
+        await(starts, "xx xxx");
+        belt.compose("down -v -y --accept-risk data-loss cache");
+        belt.compose("up -d cache");
+        await(starts, "x x");
     }
 
     private void await(String script, String expected) throws InterruptedException {

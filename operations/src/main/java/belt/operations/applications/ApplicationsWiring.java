@@ -53,12 +53,16 @@ public final class ApplicationsWiring {
 
     /// @param logins registry credentials, by image
     public StackRun stackRun(Map<String, Secret> logins) {
+        return stackRun(logins, Images.LoginScope.ALL);
+    }
+
+    public StackRun stackRun(Map<String, Secret> logins, Images.LoginScope scope) {
         return new StackRun(
                 access.apis(),
                 context.out(),
                 context.interrupts(),
                 convergence(),
-                new Images(context.out(), logins),
+                new Images(context.out(), logins, scope),
                 imageDelivery(),
                 imageBuilds(logins));
     }

@@ -5,6 +5,7 @@ import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
 import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.Compose;
@@ -12,6 +13,7 @@ import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.Images;
@@ -45,6 +47,7 @@ public final class ComposePart {
     private final Optional<StackSpec> spec;
     private final StackPlanner planner;
     private final Map<String, Secret> logins;
+    private final Images.LoginScope loginScope;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
@@ -54,7 +57,9 @@ public final class ComposePart {
             Optional<StackSpec> spec,
             StackPlanner planner,
             Map<String, Secret> logins,
+            Images.LoginScope loginScope,
             boolean unnamed) {
+        this.loginScope = loginScope;
         this.unnamed = unnamed;
         this.file = file;
         this.spec = spec;
@@ -82,15 +87,18 @@ public final class ComposePart {
                                                         environment.directory(),
                                                         environment)))
                         .map(compose -> convert(environment, out, file, compose));
-        Map<String, Secret> logins =
-                registryAuth && spec.isPresent()
-                        ? RegistryLogins.of(environment, spec.get())
-                        : Map.of();
+        Map<String, Secret> logins = Map.of();
+        if (registryAuth && spec.isPresent()) {
+            logins = RegistryLogins.of(environment, spec.get());
+        } else if (project.isPresent()) {
+            logins = RegistryLogins.available(environment, spec.orElseThrow(), out::warnOnce);
+        }
         return new ComposePart(
                 file,
                 spec,
                 new StackPlanner(out, new Images(out, logins)),
                 logins,
+                registryAuth ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE,
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
@@ -124,6 +132,30 @@ public final class ComposePart {
     /// The credentials with which nodes pull the stack's images.
     Map<String, Secret> logins() {
         return logins;
+    }
+
+    Images.LoginScope loginScope() {
+        return loginScope;
+    }
+
+    /// For a cluster that does not exist yet, and so has no images.
+    ///
+    /// @throws BeltException.NotFound if a build starts from an image of the cluster
+    public void requireNoClusterBase() {
+        Optional<String> base =
+                spec.stream()
+                        .flatMap(StackSpec::baseImages)
+                        .filter(image -> ClusterImage.find(image).isPresent())
+                        .findFirst();
+        if (base.isPresent()) {
+            throw new BeltException.NotFound(
+                            ImageProblem.UNKNOWN,
+                            "a build starts from "
+                                    + base.get()
+                                    + ", which a new cluster does not have")
+                    .withDetail("create the cluster without that service first, then add the image")
+                    .withRemedy("belt image push IMAGE");
+        }
     }
 
     private static void refuseSharedPorts(ClusterFile file, StackSpec spec) {

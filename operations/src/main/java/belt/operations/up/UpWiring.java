@@ -74,7 +74,7 @@ public final class UpWiring {
             Supplier<Progress> display) {
         return new UpRunner(
                 progress -> target(file, compose, recorder.command(), progress),
-                applications.stackRun(compose.logins()),
+                applications.stackRun(compose.logins(), compose.loginScope()),
                 applications.claimReassigner(),
                 recorder,
                 context.interrupts(),

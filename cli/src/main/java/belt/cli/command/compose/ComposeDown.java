@@ -12,6 +12,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectVolumes;
 import belt.operations.applications.project.ProjectRemoval;
+import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
@@ -43,7 +44,7 @@ final class ComposeDown implements Command {
                         .options(volumes, removeOrphans)
                         .example("belt compose down", "volumes keep their data")
                         .example(
-                                "belt compose down -v --accept-risk data-loss",
+                                "belt compose down -v -y --accept-risk data-loss",
                                 "with the volumes, in a script")
                         .note("External volumes and the data of bind mounts are never deleted.");
         return project.addTo(spec);
@@ -71,7 +72,7 @@ final class ComposeDown implements Command {
         if (!call.has(volumes)
                 && live.of(name).services().stream()
                         .flatMap(each -> each.spec().container().mounts().stream())
-                        .anyMatch(mount -> ProjectVolumes.isAnonymous(mount.source()))) {
+                        .anyMatch(mount -> AnonymousVolumes.isAnonymous(mount.source()))) {
             call.out()
                     .warn(
                             "unlike with Docker Compose, anonymous volumes are used again by the next up; belt volume rm deletes one");
@@ -144,12 +145,12 @@ final class ComposeDown implements Command {
             Call call, VolumeDeletion deletion, ProjectRemoval removal)
             throws InterruptedException {
         Compose compose = project.read(call, call.arguments());
-        Set<String> own =
+        Predicate<String> own =
                 ProjectVolumes.of(
                         compose,
                         call.arguments().isEmpty() ? compose.services() : call.arguments());
         var unused = new ArrayList<VolumeDeletion.Target>();
-        for (VolumeDeletion.Target target : deletion.find(volume -> includes(own, volume))) {
+        for (VolumeDeletion.Target target : deletion.find(own)) {
             if (includes(removal.mounted(), target.volume())) {
                 call.out().warn("volume " + target.volume() + " is kept: another service uses it");
             } else if (project.isNameOnly(call)

@@ -90,7 +90,8 @@ final class ComposeRun implements Command {
             call.out()
                     .warn(
                             "this also changes the files in the writable bind mounts of "
-                                    + Risks.named(affected));
+                                    + Risks.named(affected)
+                                    + "; belt compose restart restores the deployed files");
         }
         return deployment.execute(
                 call, plan, () -> attached ? attach(call, name) : detach(call, name));

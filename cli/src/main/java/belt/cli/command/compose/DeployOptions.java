@@ -48,10 +48,10 @@ final class DeployOptions {
             Opt.flag("--remove-orphans").help("remove services that the files do not define");
     private final Opt<Boolean> registryAuth =
             Opt.flag("--with-registry-auth")
-                    .help("send the credentials of docker login to the nodes");
+                    .help("send the credentials of docker login for public images too");
 
     /// A planned project, with the credentials for its images.
-    record Deployment(ProjectPlan project, Map<String, Secret> logins) {
+    record Deployment(ProjectPlan project, Map<String, Secret> logins, Images.LoginScope scope) {
         int execute(Call call, StackPlan plan, Execution.Work afterwards)
                 throws InterruptedException {
             ClusterClient manager = call.apis().manager().client();
@@ -65,7 +65,7 @@ final class DeployOptions {
                     .guarded(guard, RelocationGuard::confirmUpdate)
                     .exit(() -> {
                         plan.reassigning(guard.relocation().reassignments())
-                                .execute(applications.stackRun(logins));
+                                .execute(applications.stackRun(logins, scope));
                         return afterwards.run();
                     });
         }
@@ -97,7 +97,8 @@ final class DeployOptions {
         Map<String, Secret> logins =
                 call.has(registryAuth)
                         ? RegistryLogins.of(call.io().environment(), spec)
-                        : Map.of();
+                        : RegistryLogins.available(
+                                call.io().environment(), spec, call.out()::warnOnce);
         var options =
                 new ProjectPlan.Options(
                         switch (call.get(pull)) {
@@ -129,6 +130,9 @@ final class DeployOptions {
                                                     .toList())
                                     + "; --remove-orphans removes them");
         }
-        return new Deployment(plan, logins);
+        return new Deployment(
+                plan,
+                logins,
+                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE);
     }
 }

@@ -10,6 +10,7 @@ import belt.client.LogClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.TaskState;
 import belt.operations.applications.service.TaskName;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -74,7 +75,7 @@ final class Logs implements Command {
 
     private static List<ServiceSummary> servicesOf(ClusterClient client, String stack) {
         return client.services().list().stream()
-                .filter(each -> stack.equals(each.labels().get("com.docker.stack.namespace")))
+                .filter(each -> stack.equals(each.labels().get(StackLabel.NAME)))
                 .toList();
     }
 

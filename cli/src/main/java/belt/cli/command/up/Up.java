@@ -76,6 +76,7 @@ final class Up implements Command {
         }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         if (fresh) {
+            compose.requireNoClusterBase();
             Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
             new UpWiring(call.invocation()).namesakeCheck(file).check(file);
         } else {

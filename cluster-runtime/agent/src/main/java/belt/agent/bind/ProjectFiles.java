@@ -51,7 +51,7 @@ public final class ProjectFiles {
     }
 
     /// The mounts to give to the engine. Unpacks read-only files and seeds new volumes, but changes nothing that a running container sees.
-    public List<Mount> prepare(ContainerSpec spec, String service) throws InterruptedException {
+    public List<Mount> prepare(ContainerSpec spec, FileUser user) throws InterruptedException {
         var mounts = new LinkedHashSet<Mount>();
         for (Mount mount : spec.mounts()) {
             ProjectMount files = find(spec, mount).orElse(null);
@@ -63,8 +63,9 @@ public final class ProjectFiles {
                     Path data =
                             fill(
                                     mount,
-                                    new ProjectMount(files.source(), files.image(), true),
-                                    service);
+                                    new ProjectMount(
+                                            files.source(), files.image(), true, files.origin()),
+                                    user);
                     mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
                 } else {
                     mounts.add(mount.withSource(unpack(files.image()).toString()));
@@ -77,12 +78,12 @@ public final class ProjectFiles {
     }
 
     /// Applies the spec's version of the files to its volumes, immediately before the container starts.
-    public void update(ContainerSpec spec, String service) throws InterruptedException {
+    public void update(ContainerSpec spec, FileUser user) throws InterruptedException {
         for (Mount mount : spec.mounts()) {
             Optional<ProjectMount> files = find(spec, mount);
             if (files.isPresent() && mount.isNamedVolume()) {
                 try {
-                    Path data = fill(mount, files.get(), service);
+                    Path data = fill(mount, files.get(), user);
                     if (!supportsSubpaths()) {
                         // The engine resolves a bind only now, and the volume may have changed.
                         bindSource(mount, data);
@@ -109,7 +110,7 @@ public final class ProjectFiles {
                 .findFirst();
     }
 
-    private Path fill(Mount mount, ProjectMount files, String service)
+    private Path fill(Mount mount, ProjectMount files, FileUser user)
             throws IOException, InterruptedException {
         Path data =
                 engine.volumes()
@@ -122,7 +123,7 @@ public final class ProjectFiles {
                 mount.source(),
                 () -> {
                     var volume = new ProjectVolume(data, layers, clock);
-                    volume.provide(files, service);
+                    volume.provide(files, user);
                     volume.createIfMissing(subpath(mount));
                     return data;
                 });

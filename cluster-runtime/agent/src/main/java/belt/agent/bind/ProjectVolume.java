@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A volume that replaces a writable bind. Containers see only its entry `content`, which appears atomically when the volume is seeded. The record
@@ -25,28 +26,40 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     private static final int MAX_SERVICES = 200;
 
     /// Without a record, every existing file counts as written by a container.
-    private static final Shipped UNKNOWN = new Shipped("", List.of(), List.of(), List.of());
+    private static final Shipped UNKNOWN = new Shipped("", List.of(), List.of(), List.of(), "");
 
     /// @param image the version that was applied last; empty during an update
     /// @param pending the entries of an update that has not finished
     /// @param services the version with which each service last started, the most recent last
+    /// @param origin the project directory from which the entries came
     public record Shipped(
             String image,
             List<TreeEntry> entries,
             List<TreeEntry> pending,
-            List<Started> services) {}
+            List<Started> services,
+            String origin) {}
 
-    public record Started(String service, String image) {}
+    public record Started(String service, String image, long revision) {}
 
     /// Seeds or updates the volume. A service that merely restarts does not undo the newer version of another service.
-    void provide(ProjectMount mount, String service) throws IOException, InterruptedException {
+    /// A temporary user always gets its own version, which lasts until a service is updated or restarted by an operator.
+    void provide(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
         Path content = data.resolve(ProjectMount.CONTENT);
-        var started = new Started(service, mount.image());
+        List<Started> started =
+                user.temporary()
+                        ? List.of()
+                        : List.of(new Started(user.service(), mount.image(), user.revision()));
         if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
             try (Staging staging = staging()) {
                 unpack(mount, staging);
                 staging.publish(content);
-                save(new Shipped(mount.image(), staging.entries(), List.of(), List.of(started)));
+                save(
+                        new Shipped(
+                                mount.image(),
+                                staging.entries(),
+                                List.of(),
+                                started,
+                                mount.origin()));
             }
             return;
         }
@@ -54,21 +67,33 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             return;
         }
         Shipped last = load();
-        if (last.pending().isEmpty() && last.services().contains(started)) {
+        Optional<Started> previous =
+                last.services().stream()
+                        .filter(each ->
+                                each.service().equals(user.service())
+                                        && each.image().equals(mount.image()))
+                        .findFirst();
+        boolean known = last.pending().isEmpty() && previous.isPresent();
+        boolean usedByService =
+                last.services().stream().anyMatch(each -> each.image().equals(last.image()));
+        boolean current = last.image().equals(mount.image());
+        if (known
+                && (previous.orElseThrow().revision() >= user.revision()
+                        || (usedByService && !current))) {
             return;
         }
-        List<TreeEntry> entries =
-                last.image().equals(mount.image()) ? last.entries() : update(mount, last);
+        List<TreeEntry> entries = current ? last.entries() : update(mount, last);
         Stream<Started> others =
                 last.services().stream()
                         .skip(last.services().size() < MAX_SERVICES ? 0 : 1)
-                        .filter(each -> !each.service().equals(service));
+                        .filter(each -> !each.service().equals(user.service()));
         save(
                 new Shipped(
                         mount.image(),
                         entries,
                         List.of(),
-                        Stream.concat(others, Stream.of(started)).toList()));
+                        Stream.concat(others, started.stream()).toList(),
+                        mount.origin()));
     }
 
     private List<TreeEntry> update(ProjectMount mount, Shipped last)
@@ -77,8 +102,19 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             unpack(mount, staging);
             staging.sync();
             NavigableMap<String, TreeEntry> before = applied(last);
-            save(new Shipped("", List.copyOf(before.values()), staging.entries(), last.services()));
-            new TreeUpdate(new ConfinedTree(data), staging, clock.instant()).apply(before);
+            save(
+                    new Shipped(
+                            "",
+                            List.copyOf(before.values()),
+                            staging.entries(),
+                            last.services(),
+                            last.origin()));
+            new TreeUpdate(
+                            new ConfinedTree(data),
+                            staging,
+                            clock.instant(),
+                            !mount.origin().isEmpty() && mount.origin().equals(last.origin()))
+                    .apply(before);
             staging.sync();
             return staging.entries();
         }

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /// Applies the changes between two versions of a project's files to a tree that containers may also have changed. It can be repeated.
 ///
 /// @param now names the directories that receive replaced and removed entries
-record TreeUpdate(ConfinedTree tree, Staging staging, Instant now) {
+/// @param sameOrigin whether both versions come from one checkout, so that a different owner is intended
+record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameOrigin) {
     private static final String REPLACED = "replaced";
     private static final String REMOVED = "removed";
 
@@ -72,6 +73,9 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now) {
         Path staged = staging.file(path);
         String current = tree.content(path);
         if (entry.isDirectory() && current.equals(TreeEntry.DIRECTORY)) {
+            if (sameOrigin && old != null && hasNewOwner(entry, old)) {
+                tree.copyOwner(staged, path);
+            }
             if (old == null && isPlaceholder(path)) {
                 tree.copyOwner(staged, path);
                 tree.copyPermissions(staged, path);
@@ -86,14 +90,18 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now) {
                 && !entry.isDirectory()
                 && old != null
                 && old.content().equals(entry.content())) {
+            if (sameOrigin
+                    && hasNewOwner(entry, old)
+                    && tree.find(path).filter(PosixFileAttributes::isRegularFile).isPresent()) {
+                tree.copyOwner(staged, path);
+            }
             return; // only the owner or mode differs, as in another checkout
         }
         PosixFileAttributes present = tree.find(path).orElse(null);
         if (present != null) {
             if (!entry.isLink()
                     && old != null
-                    && ((old.uid() == entry.uid() && old.gid() == entry.gid())
-                            || !tree.hasOwnerOf(old))) {
+                    && (!hasNewOwner(entry, old) || !(sameOrigin || tree.hasOwnerOf(old)))) {
                 // an edit keeps the owner that the container has set
                 Files.setOwner(staged, present.owner());
                 Files.setAttribute(staged, "posix:group", present.group());
@@ -106,6 +114,10 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now) {
             }
         }
         tree.moveIn(staged, path);
+    }
+
+    private static boolean hasNewOwner(TreeEntry entry, TreeEntry old) {
+        return entry.uid() != old.uid() || entry.gid() != old.gid();
     }
 
     /// Whether a directory looks like one that was created for a nested bind before its files arrived.

@@ -1,5 +1,6 @@
 package belt.agent.container;
 
+import belt.agent.bind.FileUser;
 import belt.agent.bind.ProjectFiles;
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
@@ -120,9 +121,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         ContainerSpec filled = new TaskTemplate(work).filledSpec();
         if (projectFiles != null) {
             filled =
-                    filled.change()
-                            .mounts(projectFiles.prepare(filled, work.task().serviceId().value()))
-                            .build();
+                    filled.change().mounts(projectFiles.prepare(filled, FileUser.of(work))).build();
         }
         return plan.container(filled, files, places);
     }
@@ -197,7 +196,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private void prepareStart(String id) throws InterruptedException {
         files(); // the files are gone if the machine rebooted after the container was created
         if (projectFiles != null) {
-            projectFiles.update(work.spec().container(), work.task().serviceId().value());
+            projectFiles.update(work.spec().container(), FileUser.of(work));
         }
         writeNameFiles(id);
         hostPorts(); // a port in use fails the task before it runs

@@ -27,6 +27,15 @@ record ImageConfig(String architecture, List<String> layers) {
         throw new IOException("its configuration names no architecture or no layers");
     }
 
+    /// The paths of the `VOLUME` instructions in a configuration.
+    static List<String> volumes(byte[] document) throws IOException {
+        return json(document) instanceof Map<?, ?> image
+                        && image.get("config") instanceof Map<?, ?> config
+                        && config.get("Volumes") instanceof Map<?, ?> volumes
+                ? volumes.keySet().stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
     static @Nullable Object json(byte[] document) throws IOException {
         try {
             return JsonReader.of(document).value();

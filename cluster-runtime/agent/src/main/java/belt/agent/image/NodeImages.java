@@ -227,6 +227,28 @@ public final class NodeImages {
                 });
     }
 
+    /// The paths of an image's `VOLUME` instructions.
+    ///
+    /// @param pull whether to pull the image from its registry if the node lacks it
+    public List<String> volumes(String reference, boolean pull, @Nullable Secret login)
+            throws InterruptedException {
+        ClusterImage own = ClusterImage.find(reference).orElse(null);
+        if (own != null) {
+            String digest = own.digest().isEmpty() ? require(own.name()).digest() : own.digest();
+            return using(
+                    NodeImageProblem.UNAVAILABLE,
+                    () -> {
+                        exchange().fetcher().require(digest);
+                        return ImageConfig.volumes(exchange().store().blobs().document(digest));
+                    });
+        }
+        if (pull && engine.findImage(reference).isEmpty()) {
+            engine.pull(reference, login);
+            recordPull(reference, login);
+        }
+        return engine.images().volumes(reference);
+    }
+
     /// Records that the engine has just pulled an image, so that the collector may remove it later.
     public void recordPull(String reference, @Nullable Secret login) throws InterruptedException {
         engine.findImage(reference)

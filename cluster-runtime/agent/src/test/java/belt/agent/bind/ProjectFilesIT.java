@@ -3,11 +3,15 @@ package belt.agent.bind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.testing.PrivateEngine;
+import belt.core.tar.TarOutput;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.Resources;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -55,13 +59,17 @@ class ProjectFilesIT {
         docker.engine.create(
                 new NewContainer(
                         name,
-                        spec.change().mounts(restartedAgent().prepare(spec, "web")).build(),
+                        spec.change()
+                                .mounts(
+                                        restartedAgent()
+                                                .prepare(spec, new FileUser("web", 1, false)))
+                                .build(),
                         Map.of(),
                         Resources.NONE,
                         null,
                         List.of(),
                         "none"));
-        restartedAgent().update(spec, "web");
+        restartedAgent().update(spec, new FileUser("web", 1, false));
         return docker.docker("start", "-a", name);
     }
 
@@ -138,5 +146,25 @@ class ProjectFilesIT {
                                 null,
                                 null)));
         assertThat(missing.resolve("table")).hasContent("row");
+    }
+
+    @Test
+    void theEngineReportsTheVolumesOfAnImage() throws Exception {
+        var context = new ByteArrayOutputStream();
+        var tar = new TarOutput(context);
+        tar.file(
+                "Dockerfile",
+                "FROM busybox:local\nVOLUME /data\n".getBytes(StandardCharsets.UTF_8));
+        tar.finish();
+        String image =
+                docker.engine
+                        .images()
+                        .build(
+                                Map.of("networkmode", "none"),
+                                null,
+                                new ByteArrayInputStream(context.toByteArray()),
+                                _ -> {});
+        assertThat(docker.engine.images().volumes(image)).containsExactly("/data");
+        assertThat(docker.engine.images().volumes("busybox:local")).isEmpty();
     }
 }

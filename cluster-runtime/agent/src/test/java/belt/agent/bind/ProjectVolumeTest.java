@@ -38,7 +38,7 @@ class ProjectVolumeTest {
 
     private void start(String service, String image, boolean seedOnly) throws Exception {
         new ProjectVolume(data, layers, InstantSource.fixed(Instant.EPOCH))
-                .provide(new ProjectMount("v", image, seedOnly), service);
+                .provide(new ProjectMount("v", image, seedOnly), new FileUser(service, 1, false));
     }
 
     @Test
@@ -49,7 +49,9 @@ class ProjectVolumeTest {
                         data,
                         image -> new ByteArrayInputStream(layers.open(image).readNBytes(1600)),
                         Clock.systemUTC());
-        assertThatThrownBy(() -> broken.provide(new ProjectMount("v", seed, true), "db"))
+        assertThatThrownBy(() ->
+                        broken.provide(
+                                new ProjectMount("v", seed, true), new FileUser("db", 1, false)))
                 .isInstanceOf(IOException.class);
         assertThat(data).isEmptyDirectory();
         Files.createDirectories(folder.resolve("belt-staging/content/leftover"));
@@ -167,7 +169,9 @@ class ProjectVolumeTest {
 
         new ProjectVolume(
                         data, layers, InstantSource.fixed(Instant.EPOCH.plus(Duration.ofDays(31))))
-                .provide(new ProjectMount("v", layers.add("", "/a=3"), false), "web");
+                .provide(
+                        new ProjectMount("v", layers.add("", "/a=3"), false),
+                        new FileUser("web", 1, false));
         assertThat(data.resolve("removed")).isEmptyDirectory();
     }
 
@@ -205,5 +209,44 @@ class ProjectVolumeTest {
 
         assertThat(Files.getAttribute(content.resolve("a"), "unix:uid")).isEqualTo(33);
         assertThat(Files.getAttribute(content.resolve("b"), "unix:uid")).isEqualTo(1001);
+    }
+
+    private void start(FileUser user, String image, String origin) throws Exception {
+        new ProjectVolume(data, layers, Clock.systemUTC())
+                .provide(new ProjectMount("v", image, false, origin), user);
+    }
+
+    @Test
+    void anOperatorsRestartRevertsTheFilesOfAJobButACrashDoesNot() throws Exception {
+        String first = layers.add("=1");
+        String second = layers.add("=2");
+        var job = new FileUser("migrate", 0, true);
+        start("web", first, false);
+        start(job, second, "");
+        start("web", first, false);
+        assertThat(content).hasContent("2");
+        start(new FileUser("web", 2, false), first, "");
+        assertThat(content).hasContent("1");
+        start(job, second, "");
+        assertThat(content).hasContent("2");
+        start("worker", second, false);
+        start(new FileUser("web", 3, false), first, "");
+        assertThat(content).hasContent("2");
+    }
+
+    @Test
+    void appliesAChownOnlyFromTheSameCheckout() throws Exception {
+        assumeTrue(Files.getAttribute(data, "unix:uid").equals(0), "needs root");
+        var web = new FileUser("web", 1, false);
+        start(web, layers.add("", "/a=1"), "/shop");
+        Files.writeString(content.resolve("a"), "written");
+        layers = new FakeLayers(33, 33);
+        layers.add(""); // takes the name of the first version
+        start(web, layers.add("", "/a=1"), "/shop");
+        layers = new FakeLayers(1001, 1001);
+        start(web, layers.add("", "/a=1"), "/other/shop");
+        assertThat(Files.getAttribute(content, "unix:uid")).isEqualTo(33);
+        assertThat(Files.getAttribute(content.resolve("a"), "unix:uid")).isEqualTo(33);
+        assertThat(content.resolve("a")).hasContent("written");
     }
 }

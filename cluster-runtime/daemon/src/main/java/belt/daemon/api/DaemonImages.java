@@ -66,4 +66,10 @@ record DaemonImages(NodeImages images) implements ClusterImages {
     public void untag(String name) throws InterruptedException {
         images.untag(name);
     }
+
+    @Override
+    public List<String> volumes(String reference, boolean pull, @Nullable Secret login)
+            throws InterruptedException {
+        return images.volumes(reference, pull, login);
+    }
 }

@@ -62,7 +62,10 @@ final class ContainerSpecJson {
                 spec.objects("ProjectMounts").stream()
                         .map(ContainerSpecJson::projectMount)
                         .toList(),
-                spec.objects("PrivatePorts").stream().map(PrivatePortJson::read).toList());
+                spec.objects("PrivatePorts").stream().map(PrivatePortJson::read).toList(),
+                spec.texts("TaskOptions"),
+                spec.texts("ImageVolumes"),
+                spec.flag("InheritedPorts"));
     }
 
     private static Mount mount(Fields mount) {
@@ -220,6 +223,9 @@ final class ContainerSpecJson {
         o.arrayIfAny("DeviceRequests", spec.deviceRequests(), DeviceJson::writeDeviceRequest);
         o.textIfAny("OciRuntime", spec.ociRuntime());
         o.textsIfAny("SelinuxRelabel", spec.selinuxRelabel());
+        o.textsIfAny("TaskOptions", spec.taskOptions());
+        o.textsIfAny("ImageVolumes", spec.imageVolumes());
+        o.flagIfTrue("InheritedPorts", spec.inheritedPorts());
     }
 
     private static void mount(JsonWriter out, Mount mount) {
@@ -236,7 +242,11 @@ final class ContainerSpecJson {
     }
 
     private static ProjectMount projectMount(Fields files) {
-        return new ProjectMount(files.text("Source"), files.text("Image"), files.flag("SeedOnly"));
+        return new ProjectMount(
+                files.text("Source"),
+                files.text("Image"),
+                files.flag("SeedOnly"),
+                files.text("Origin"));
     }
 
     private static void projectMount(JsonWriter out, ProjectMount files) {
@@ -244,6 +254,7 @@ final class ContainerSpecJson {
             o.text("Source", files.source());
             o.textIfAny("Image", files.image());
             o.flagIfTrue("SeedOnly", files.seedOnly());
+            o.textIfAny("Origin", files.origin());
         });
     }
 

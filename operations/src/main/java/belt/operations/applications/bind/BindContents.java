@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /// Decides what a deployment ships for each source, and reads each source at most once.
 final class BindContents {
+    private static final String OTHER_PROJECT =
+            "If that is a different project, give this one its own name";
+
     private final String stack;
     private final Map<String, ServiceSpec> services;
     private final List<Bind> binds;
@@ -142,7 +145,28 @@ final class BindContents {
                                         ? ""
                                         : " (with :ro it needs no volume)"),
                         image));
-        return new ProjectMount(volume, image.reference(), false);
+        Optional<ProjectMount> unchanged =
+                state.deployed(volume)
+                        .filter(each -> each.image().equals(image.reference()))
+                        .findFirst();
+        if (unchanged.isEmpty()) {
+            findOtherOrigin(bind, volume)
+                    .ifPresent(origin ->
+                            notices.accept(
+                                    "%s replaces files that were shipped from %s; existing directories keep their owners. %s"
+                                            .formatted(path, origin, OTHER_PROJECT)));
+        }
+        return new ProjectMount(
+                volume,
+                image.reference(),
+                false,
+                unchanged.map(ProjectMount::origin).orElse(bind.project().toString()));
+    }
+
+    private Optional<String> findOtherOrigin(Bind bind, String volume) {
+        return state.findDeployed(volume)
+                .map(ProjectMount::origin)
+                .filter(origin -> !origin.isEmpty() && !origin.equals(bind.project().toString()));
     }
 
     private ProjectMount data(Bind bind, Path root, String volume) {
@@ -150,6 +174,16 @@ final class BindContents {
         String description = "data in volume " + volume;
         Optional<ProjectMount> deployed = state.findDeployed(volume);
         if (deployed.isPresent() || state.populated().contains(volume)) {
+            findOtherOrigin(bind, volume)
+                    .ifPresent(origin ->
+                            notices.accept(
+                                    "%s uses the data of project %s as deployed from %s. %s"
+                                            .formatted(path, stack, origin, OTHER_PROJECT)));
+            if (deployed.isEmpty()) {
+                notices.accept(
+                        "%s uses the data that an earlier deployment of %s left in volume %s. %s"
+                                .formatted(path, stack, volume, OTHER_PROJECT));
+            }
             if (bind.declared() == null && !BindHeuristics.isEmpty(root)) {
                 notices.accept(
                         path
@@ -164,7 +198,11 @@ final class BindContents {
                                 .formatted(path, chownCommand(bind, root)));
             }
             sources.add(new BindPlan.Source(path, description + ", never overwritten", null));
-            return new ProjectMount(volume, deployed.map(ProjectMount::image).orElse(""), true);
+            return new ProjectMount(
+                    volume,
+                    deployed.map(ProjectMount::image).orElse(""),
+                    true,
+                    deployed.map(ProjectMount::origin).orElse(bind.project().toString()));
         }
         BindImage seed =
                 Files.notExists(root, LinkOption.NOFOLLOW_LINKS) && layout.below(root).isEmpty()
@@ -175,7 +213,8 @@ final class BindContents {
                         path,
                         description + (seed == null ? ", starts empty" : ", seeded once"),
                         seed));
-        return new ProjectMount(volume, seed == null ? "" : seed.reference(), true);
+        return new ProjectMount(
+                volume, seed == null ? "" : seed.reference(), true, bind.project().toString());
     }
 
     private String chownCommand(Bind bind, Path root) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What earlier deployments have made of a project's binds.
 ///
@@ -96,9 +97,12 @@ public record BindState(
 
     /// What the services that mount a volume have put into it.
     Optional<ProjectMount> findDeployed(String volume) {
+        return deployed(volume).findFirst();
+    }
+
+    Stream<ProjectMount> deployed(String volume) {
         return services.values().stream()
                 .flatMap(spec -> spec.container().projectMounts().stream())
-                .filter(each -> each.source().equals(volume))
-                .findFirst();
+                .filter(each -> each.source().equals(volume));
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// The volume that replaces a bind. Its name encodes the path and the original kind, so both outlast the services and are the same for every checkout.
 ///
 /// @param path relative to the project; for {@link BindKind#HOST}, to the node's root
-record BindVolume(String stack, BindKind kind, Path path) {
+public record BindVolume(String stack, BindKind kind, Path path) {
     private static final Pattern SUFFIX =
             Pattern.compile("(files|data|host)-((?:[A-Za-z0-9.-]|__|_(?!00)[0-9A-F]{2})+)");
 
@@ -31,7 +31,7 @@ record BindVolume(String stack, BindKind kind, Path path) {
                 new BindVolume(stack, BindKind.parse(parts.group(1)), Path.of(path).normalize()));
     }
 
-    String name() {
+    public String name() {
         String encoded =
                 URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)
                         .replace("_", "%5F")

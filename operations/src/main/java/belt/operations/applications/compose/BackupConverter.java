@@ -7,8 +7,11 @@ import belt.core.Durations;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.backup.BackupSettings;
+import belt.operations.applications.bind.BindKind;
+import belt.operations.applications.bind.BindVolume;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.StackSpec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,17 +20,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// Turns `x-belt.backup` of a stack's volumes into backup jobs.
+/// Turns `x-belt.backup` of a stack's volumes and bind mounts into backup jobs. The key of a bind is its relative path, such as `./pgdata`.
 record BackupConverter(Namespace names) {
     private static final String DEFAULT_SCHEDULE = "0 3 * * *";
 
     private JsonObject extension(String key) {
-        return names.compose().content().object("volumes", key, "x-belt");
+        return findBind(key)
+                .orElseGet(() -> names.compose().content().object("volumes", key))
+                .object("x-belt");
     }
 
     private String name(String key) {
-        return names.name("volumes", key);
+        return findBind(key)
+                .map(_ ->
+                        new BindVolume(names.stack(), BindKind.DATA, Path.of(key).normalize())
+                                .name())
+                .orElseGet(() -> names.name("volumes", key));
+    }
+
+    private List<String> keys() {
+        return Stream.concat(
+                        names.compose().section("volumes").keySet().stream(),
+                        bindsWithBackup().map(this::key))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<JsonObject> bindsWithBackup() {
+        return names.compose().section("services").values().stream()
+                .flatMap(service -> service.objects("volumes").stream())
+                .filter(mount -> mount.has("x-belt", "backup"));
+    }
+
+    private Optional<JsonObject> findBind(String key) {
+        return bindsWithBackup().filter(mount -> key(mount).equals(key)).findFirst();
+    }
+
+    private String key(JsonObject bind) {
+        Path project = names.compose().directory().toAbsolutePath().normalize();
+        return "./" + project.relativize(project.resolve(bind.text("source")).normalize());
+    }
+
+    /// The keys of a service's volumes, and of the binds whose backups it defines.
+    private Stream<String> mounted(JsonObject service) {
+        return Stream.concat(
+                VolumeConverter.mounted(service),
+                service.objects("volumes").stream()
+                        .filter(mount ->
+                                mount.has("x-belt", "backup")
+                                        && !service.text("deploy", "mode").startsWith("global"))
+                        .map(this::key));
     }
 
     /// Warnings about backups that protect less than they seem to.
@@ -37,7 +81,7 @@ record BackupConverter(Namespace names) {
                 .section("services")
                 .forEach((name, service) -> {
                     List<String> paused =
-                            VolumeConverter.mounted(service)
+                            mounted(service)
                                     .filter(key -> extension(key).has("backup") && pauses(key))
                                     .toList();
                     if (paused.stream()
@@ -71,7 +115,7 @@ record BackupConverter(Namespace names) {
     /// Names the folders that backups go to: on a node's own disk they are lost with it.
     private Optional<String> findFolderNotice() {
         List<String> folders =
-                names.compose().section("volumes").keySet().stream()
+                keys().stream()
                         .map(key -> extension(key).text("backup", "repository"))
                         .filter(each -> each.startsWith("/"))
                         .distinct()
@@ -90,10 +134,18 @@ record BackupConverter(Namespace names) {
     /// @throws BeltException.InvalidInput if one cannot work
     Map<String, ServiceSpec> jobs() {
         var jobs = new LinkedHashMap<String, ServiceSpec>();
-        for (String key : names.compose().section("volumes").keySet()) {
+        for (String key : keys()) {
             if (extension(key).has("backup")) {
-                String job = key.replaceAll("[^a-zA-Z0-9_-]", "-") + "-backup";
-                if (names.compose().content().has("services", job)) {
+                if (bindsWithBackup().filter(mount -> key(mount).equals(key)).count() > 1) {
+                    throw names.invalidVolume(
+                            key, "several of its mounts define a backup; keep one");
+                }
+                String job =
+                        key.replaceFirst("^\\./", "bind-").replaceAll("[^a-zA-Z0-9_-]", "-")
+                                + "-backup";
+                if (names.compose().content().has("services", job)
+                        || jobs.values().stream()
+                                .anyMatch(other -> other.name().equals(names.service(job)))) {
                     throw names.invalidVolume(
                             key, "its backup needs the name of the service " + job);
                 }
@@ -116,8 +168,7 @@ record BackupConverter(Namespace names) {
         }
         String user =
                 names.compose().section("services").entrySet().stream()
-                        .filter(each ->
-                                VolumeConverter.mounted(each.getValue()).anyMatch(key::equals))
+                        .filter(each -> mounted(each.getValue()).anyMatch(key::equals))
                         .min(
                                 Comparator.comparing(each ->
                                         each.getValue().text("deploy", "mode").endsWith("-job")))

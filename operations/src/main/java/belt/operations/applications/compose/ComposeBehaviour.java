@@ -5,6 +5,7 @@ import belt.model.RestartCondition;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.route.Route;
+import belt.operations.applications.stack.AnonymousVolumes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +27,7 @@ record ComposeBehaviour(Namespace names, String key, JsonObject service) {
             // the engine's way to clear the image's entrypoint
             spec = spec.changeContainer(container -> container.command(List.of("")));
         }
-        return ProjectVolumes.nameAnonymous(names, spec);
+        return AnonymousVolumes.nameListed(spec);
     }
 
     private ServiceSpec withRestart(ServiceSpec spec) {

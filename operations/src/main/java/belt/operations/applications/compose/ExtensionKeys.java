@@ -91,7 +91,7 @@ final class ExtensionKeys {
         return autoscale;
     }
 
-    private static Object backup(YamlNode part) {
+    static Object backup(YamlNode part) {
         Object backup = BACKUP.read(part);
         List.of("repository", "password")
                 .forEach(key -> part.require(part.entries(List.of()), key));

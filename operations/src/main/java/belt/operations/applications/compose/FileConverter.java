@@ -106,6 +106,11 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                 .flatMap(section -> names.compose().section(section).values().stream())
                 .anyMatch(entry ->
                         mentions(entry.find(ExtensionKeys.KEY), key)
+                                || entry.objects("volumes").stream()
+                                        .anyMatch(mount ->
+                                                mentions(
+                                                        mount.find(ExtensionKeys.KEY, "backup"),
+                                                        key))
                                 || entry.objects(section()).stream()
                                         .anyMatch(file -> file.text("source").equals(key)));
     }

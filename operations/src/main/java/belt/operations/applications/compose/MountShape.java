@@ -30,7 +30,12 @@ final class MountShape {
                             "consistency",
                             Shape.TEXT,
                             ExtensionKeys.KEY,
-                            Shape.keys(Map.of("bind", Shape.oneOf("files", "data", "host"))),
+                            Shape.keys(
+                                    Map.of(
+                                            "bind",
+                                            Shape.oneOf("files", "data", "host"),
+                                            "backup",
+                                            ExtensionKeys::backup)),
                             "bind",
                             Shape.keys(
                                     Map.of(

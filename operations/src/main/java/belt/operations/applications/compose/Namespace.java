@@ -2,9 +2,9 @@ package belt.operations.applications.compose;
 
 import belt.core.BeltException;
 import belt.core.ProblemCode;
+import belt.core.StackLabel;
 import belt.core.yaml.YamlProblem;
 import belt.model.ServiceName;
-import belt.operations.applications.stack.StackSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,7 +30,7 @@ record Namespace(String stack, Compose compose) {
     Map<String, String> labels(Map<String, String> labels) {
         var all = new LinkedHashMap<>(labels);
         if (!stack.isEmpty()) {
-            all.put(StackSpec.LABEL, stack);
+            all.put(StackLabel.NAME, stack);
         }
         return all;
     }

@@ -19,7 +19,7 @@ public record Builders(List<NodeSummary> nodes) {
     /// The node label, with the value `true`, of nodes that build before all others.
     public static final String LABEL = "belt.builder";
 
-    private static String architecture(NodeSummary node) {
+    static String architecture(NodeSummary node) {
         return ClusterImage.architecture(node.description().platform().architecture());
     }
 

@@ -60,6 +60,18 @@ public final class ImageBuilds {
             String architecture = images.architectures(build).getFirst();
             for (BuildSource source : pending(build.source(), architecture, images)) {
                 source.checkFiles(out);
+                for (String base : source.clusterBases()) {
+                    if (images.digestOf(base).isEmpty()) {
+                        throw new BeltException.NotFound(
+                                        ImageProblem.UNKNOWN,
+                                        "the cluster has no image "
+                                                + base
+                                                + ", from which "
+                                                + source.image().repository()
+                                                + " is built")
+                                .withRemedy("belt image ls");
+                    }
+                }
                 if (choice.find(source, architecture).isEmpty()) {
                     reasons.addAll(source.buildKitReasons());
                 }

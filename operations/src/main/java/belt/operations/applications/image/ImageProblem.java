@@ -14,6 +14,7 @@ public enum ImageProblem implements ProblemCode {
     NOT_STORED(
             "image.not-stored",
             "Mend the cause that the message names, then run the command again"),
+    NOT_PULLED("image.not-pulled", "Check the image's name; for a private image, run docker login"),
     IN_USE("image.in-use", "Update or remove the services that use the image first"),
     UNKNOWN("image.unknown", "List the cluster's images with belt image ls");
 

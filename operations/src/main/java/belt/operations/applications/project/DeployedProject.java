@@ -7,6 +7,7 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NaturalOrder;
+import belt.core.StackLabel;
 import belt.model.ContainerSpec;
 import belt.model.ServiceName;
 import belt.model.TaskState;
@@ -18,7 +19,6 @@ import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.service.TaskName;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class DeployedProject {
     public List<ServiceSummary> services(ClusterClient manager, Collection<String> keys) {
         List<ServiceSummary> all =
                 manager.services().list().stream()
-                        .filter(service -> name.equals(service.labels().get(StackSpec.LABEL)))
+                        .filter(service -> name.equals(service.labels().get(StackLabel.NAME)))
                         .sorted(Comparator.comparing(ServiceSummary::name))
                         .toList();
         Set<String> known = all.stream().map(this::key).collect(Collectors.toSet());
@@ -121,7 +121,7 @@ public final class DeployedProject {
         warnOfDifferences(changed);
     }
 
-    /// Warns about services that have exited, and about differences from Compose that only a running container shows.
+    /// Warns about services that have exited, and about differences from Compose.
     public void warnOfDifferences(Collection<String> changed) throws InterruptedException {
         for (String each : changed) {
             ServiceSummary service = manager().services().require(each);
@@ -131,7 +131,7 @@ public final class DeployedProject {
                                     || task.desired() == TaskState.READY)) {
                 out.warn(key(service) + " has exited (belt compose logs " + key(service) + ")");
             }
-            warnOfImageVolumes(service);
+
             warnOfCopiedFiles(service.spec().container());
         }
     }
@@ -141,18 +141,6 @@ public final class DeployedProject {
         if (!container.secrets().isEmpty() || !container.configs().isEmpty()) {
             out.warnOnce(
                     "secrets and configs are read-only copies, owned by root with mode 0444 unless uid, gid or mode is set");
-        }
-    }
-
-    /// Compose carries the volumes of a `VOLUME` instruction over to the next container. A task cannot.
-    private void warnOfImageVolumes(ServiceSummary service) throws InterruptedException {
-        for (TaskSummary task : tasks(manager(), service).stream().limit(1).toList()) {
-            for (String path :
-                    findContainer(task).map(ContainerDetails::anonymousVolumes).orElse(List.of())) {
-                out.warnOnce(
-                        "%s: the image's volume %s starts empty after every update or restart; to keep its data, list it under the service's volumes"
-                                .formatted(key(service), path));
-            }
         }
     }
 

@@ -2,6 +2,7 @@ package belt.operations.applications.project;
 
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.ServiceVolumes;
 import belt.model.TaskOption;
 import belt.operations.applications.compose.ComposeProblem;
@@ -22,10 +23,10 @@ public final class FormerStack {
             return;
         }
         for (ServiceSummary service : live.services()) {
-            String other = service.labels().get(StackSpec.LABEL);
+            String other = service.labels().get(StackLabel.NAME);
             if (other != null
                     && !new ServiceVolumes(service.spec()).mounts().isEmpty()
-                    && !TaskOption.KEEP_UNHEALTHY.isSet(service.spec().container())
+                    && !TaskOption.followsCompose(service.spec())
                     && hasServicesOf(project, other, live)) {
                 throw conflict(project.name(), other);
             }

@@ -2,6 +2,7 @@ package belt.operations.applications.project;
 
 import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
+import belt.core.StackLabel;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
@@ -12,7 +13,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.TaskSpec;
-import belt.operations.applications.compose.ProjectVolumes;
+import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
@@ -36,7 +37,7 @@ public record OneOff(
 
     private static final Set<String> INHERITED =
             Set.of(
-                    StackSpec.LABEL,
+                    StackLabel.NAME,
                     StackSpec.IMAGE_LABEL,
                     ClaimLabel.NAME,
                     ClaimLabel.DEFAULT,
@@ -81,7 +82,7 @@ public record OneOff(
                     label,
                     (_, names) ->
                             Stream.of(names.split(","))
-                                    .filter(each -> !ProjectVolumes.isAnonymous(each))
+                                    .filter(each -> !AnonymousVolumes.isAnonymous(each))
                                     .map(each -> ClaimLabel.filled(each, service.name(), 1))
                                     .collect(Collectors.joining(",")));
         }
@@ -89,7 +90,8 @@ public record OneOff(
         List<Mount> mounts =
                 service.container().mounts().stream()
                         .map(mount ->
-                                mount.isNamedVolume() && ProjectVolumes.isAnonymous(mount.source())
+                                mount.isNamedVolume()
+                                                && AnonymousVolumes.isAnonymous(mount.source())
                                         ? mount.withSource("").withVolume(null)
                                         : mount.withSource(
                                                 ClaimLabel.filled(

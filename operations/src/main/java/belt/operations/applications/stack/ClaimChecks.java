@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
@@ -107,7 +108,7 @@ record ClaimChecks(VolumeState state) {
     /// @param others the services that the deployment leaves as they are
     void requireNoPredecessor(
             ServiceVolumes service, ServiceVolumes.VolumeMount mount, List<ServiceVolumes> others) {
-        String stack = service.spec().labels().getOrDefault(StackSpec.LABEL, "");
+        String stack = service.spec().labels().getOrDefault(StackLabel.NAME, "");
         if (stack.isEmpty() || state.findService(service.service()).isPresent()) {
             return;
         }
@@ -181,7 +182,7 @@ record ClaimChecks(VolumeState state) {
                             : problem.withDetail(
                                             advice
                                                     + "allow that with an update"
-                                                    + (spec.labels().containsKey(StackSpec.LABEL)
+                                                    + (spec.labels().containsKey(StackLabel.NAME)
                                                             ? ", and set x-belt: {overlap: true} on the volume in the compose file"
                                                             : ""))
                                     .withRemedy(

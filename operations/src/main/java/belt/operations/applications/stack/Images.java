@@ -30,20 +30,53 @@ public final class Images {
         NEVER
     }
 
+    /// The images for which the cluster stores the operator's login.
+    public enum LoginScope {
+        ALL,
+        PRIVATE
+    }
+
     private static final int MAX_PARALLEL = 8;
 
     private final Reporter out;
     private final Map<String, Secret> logins;
+    private final LoginScope scope;
+    private final Map<String, Boolean> publicImages = new HashMap<>();
 
     /// @param logins by image, for registries that require one
     public Images(Reporter out, Map<String, Secret> logins) {
+        this(out, logins, LoginScope.ALL);
+    }
+
+    public Images(Reporter out, Map<String, Secret> logins, LoginScope scope) {
+        this.scope = scope;
         this.out = out;
         this.logins = Map.copyOf(logins);
     }
 
     /// The credentials with which nodes pull a service's image; empty if there are none.
-    Secret login(ServiceSpec spec) {
-        return login(ImageName.tagged(StackSpec.writtenImage(spec)));
+    Secret login(ClusterClient manager, ServiceSpec spec) {
+        String image = ImageName.tagged(StackSpec.writtenImage(spec));
+        if (scope == LoginScope.PRIVATE && logins.containsKey(image)) {
+            if (publicImages.computeIfAbsent(image, _ -> isPublic(manager, image))) {
+                return Secret.of("");
+            }
+            out.warnOnce(
+                    "the cluster stores your login for "
+                            + ImageName.registry(image)
+                            + ", so that nodes can pull "
+                            + image);
+        }
+        return login(image);
+    }
+
+    private static boolean isPublic(ClusterClient manager, String image) {
+        try {
+            manager.images().distribution(image, Secret.of(""));
+            return true;
+        } catch (BeltException _) {
+            return false;
+        }
     }
 
     private Secret login(String image) {

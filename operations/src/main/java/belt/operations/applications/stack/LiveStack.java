@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.core.StackLabel;
 import belt.model.FileKind;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,6 @@ public record LiveStack(
     }
 
     static boolean belongs(Map<String, String> labels, String stack) {
-        return stack.equals(labels.get(StackSpec.LABEL));
+        return stack.equals(labels.get(StackLabel.NAME));
     }
 }

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /// @param spec the service to deploy
 /// @param stillPublic the ports that the file restricts and that stay public
 public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
-    /// Marks a service of a Compose project that inherited such a port from `stack deploy`.
-    private static final String INHERITED_LABEL = "belt.compose.inherited-ports";
 
     /// @param live the public ports of the existing service; empty for a new one
     public static PortExposure of(ServiceSpec wanted, List<PortConfig> live) {
@@ -62,19 +60,15 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
                                     .map(ServiceSpec::ports)
                                     .orElse(List.of()));
             exposure.warnings().forEach(out::warnOnce);
-            return followsCompose(wanted) && !exposure.stillPublic().isEmpty()
-                    ? exposure.spec().withLabel(INHERITED_LABEL, "true")
+            return TaskOption.followsCompose(wanted) && !exposure.stillPublic().isEmpty()
+                    ? exposure.spec().changeContainer(container -> container.inheritedPorts(true))
                     : exposure.spec();
         });
     }
 
     /// A Compose project has always honoured host addresses, so an address that appears in its file is a request to close the port.
     private static boolean mayHaveWidenedPorts(ServiceSpec live) {
-        return !followsCompose(live) || live.labels().containsKey(INHERITED_LABEL);
-    }
-
-    private static boolean followsCompose(ServiceSpec spec) {
-        return TaskOption.KEEP_UNHEALTHY.isSet(spec.container());
+        return !TaskOption.followsCompose(live) || live.container().inheritedPorts();
     }
 
     /// Where the result differs from what the file means on a single machine.

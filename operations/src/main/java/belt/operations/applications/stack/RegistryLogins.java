@@ -3,7 +3,9 @@ package belt.operations.applications.stack;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Programs;
 import java.io.IOException;
@@ -12,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,6 +68,30 @@ public final class RegistryLogins {
                                 .collect(Collectors.toSet()));
     }
 
+    /// The logins that exist for a stack's images, by image. One that cannot be read is only a warning, because the images may be public.
+    public static Map<String, Secret> available(
+            Environment environment, StackSpec spec, Consumer<String> warnings)
+            throws InterruptedException {
+        Map<String, List<String>> byRegistry =
+                Stream.concat(spec.images().stream(), spec.baseImages())
+                        .filter(image ->
+                                ClusterImage.find(image).isEmpty() && !HelloSource.makes(image))
+                        .map(ImageName::tagged)
+                        .collect(Collectors.groupingBy(ImageName::registry));
+        var logins = new HashMap<String, Secret>();
+        for (Map.Entry<String, List<String>> each : byRegistry.entrySet()) {
+            try {
+                JsonObject login = of(environment).read(each.getKey());
+                if (login.has("password") || login.has("identitytoken")) {
+                    each.getValue().forEach(image -> logins.put(image, encode(login)));
+                }
+            } catch (BeltException.MissingCredentials e) {
+                warnings.accept(e.getMessage() + "; continuing without a registry login");
+            }
+        }
+        return logins;
+    }
+
     /// The login for one image.
     public static Secret of(Environment environment, String image) throws InterruptedException {
         return of(environment).login(ImageName.registry(ImageName.tagged(image)));
@@ -78,6 +106,10 @@ public final class RegistryLogins {
     }
 
     private Secret login(String registry) throws InterruptedException {
+        return encode(read(registry));
+    }
+
+    private JsonObject read(String registry) throws InterruptedException {
         String helper = config.text("credHelpers", registry);
         helper = helper.isEmpty() ? config.text("credsStore") : helper;
         var login = JsonObject.empty();
@@ -100,6 +132,10 @@ public final class RegistryLogins {
             }
             login.put(registry, "serveraddress");
         }
+        return login;
+    }
+
+    private static Secret encode(JsonObject login) {
         byte[] text = login.toString().getBytes(StandardCharsets.UTF_8);
         return Secret.of(Base64.getUrlEncoder().encodeToString(text));
     }

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.Dependency;
@@ -45,7 +46,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                 stack.mapServices(spec -> kept.getOrDefault(spec.name(), spec)), state, skipped);
     }
 
-    /// Records the release after the builds, so that a failed build leaves no trace.
+    /// Records the release after the builds and pulls, so that a failed one leaves no trace.
     StackPlan addTo(StackPlan plan) {
         var steps = new ArrayList<>(plan.steps());
         steps.replaceAll(step ->
@@ -64,6 +65,9 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                                         || step instanceof StackStep.ResolveReferences)
                         .count();
         steps.add((int) preparations, step());
+        if (stack.services().values().stream().anyMatch(TaskOption::followsCompose)) {
+            steps.add((int) preparations, new StackStep.InspectImages());
+        }
         return new StackPlan(plan.stack(), steps);
     }
 

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Plans the return of a stack to its previous release. The plan runs no job, and leaves volumes, claims and backups as they are.
@@ -56,7 +56,7 @@ public final class RollbackPlanner {
     private Rollback plan() {
         ReleaseState state = ReleaseState.read(manager, stack, live);
         Release release = state.stored().findPrevious().orElseThrow(this::noRelease);
-        StackSpec wanted = restored(release);
+        StackSpec wanted = replacingFilesOfJobs(restored(release));
         var steps = new ArrayList<StackStep>();
         steps.add(new StackStep.RestoreRelease(stack, state));
         wanted.services().values().forEach(this::check);
@@ -94,7 +94,6 @@ public final class RollbackPlanner {
                                         ? new StackStep.RestoreService(creation)
                                         : step));
 
-        steps.addAll(filesLeftByJobs(wanted, excluded, steps));
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
         Relocation relocation = plan.relocation(manager);
@@ -131,36 +130,33 @@ public final class RollbackPlanner {
                 : Optional.empty();
     }
 
-    /// A writable bind gets its files when a task starts. If a job has brought newer ones and no service is restored, they stay.
-    private List<StackStep> filesLeftByJobs(
-            StackSpec wanted, Set<String> jobs, List<StackStep> steps) {
-        Set<String> refreshed =
-                steps.stream()
-                        .flatMap(step -> step.deployed().stream())
-                        .flatMap(RollbackPlanner::sharedFiles)
-                        .map(ProjectMount::source)
-                        .collect(Collectors.toSet());
+    /// A writable bind gets its files when a task starts, so a service is restarted if a job has replaced its files.
+    private StackSpec replacingFilesOfJobs(StackSpec wanted) {
         List<ProjectMount> ofJobs =
-                jobs.stream()
-                        .flatMap(job -> live.service(job).stream())
+                live.of(stack).services().stream()
+                        .filter(ServiceSummary::isJob)
                         .flatMap(job -> sharedFiles(job.spec()))
                         .toList();
-        return wanted.services().values().stream()
-                .flatMap(RollbackPlanner::sharedFiles)
-                .filter(own ->
-                        !refreshed.contains(own.source())
-                                && ofJobs.stream()
-                                        .anyMatch(other ->
-                                                other.source().equals(own.source())
-                                                        && !other.equals(own)))
-                .map(ProjectMount::source)
-                .distinct()
-                .<StackStep>map(volume ->
-                        new StackStep.Keep(
-                                "volume",
-                                volume,
-                                "may keep the newer project files of a job: deploy the earlier files to replace them"))
-                .toList();
+        Predicate<ProjectMount> replaced =
+                own ->
+                        ofJobs.stream()
+                                .anyMatch(other ->
+                                        other.source().equals(own.source())
+                                                && !other.image().equals(own.image()));
+        return wanted.mapServices(spec ->
+                live.service(spec.name())
+                        .map(ServiceSummary::spec)
+                        .filter(current ->
+                                !spec.job()
+                                        && sharedFiles(spec)
+                                                .filter(
+                                                        current.container().projectMounts()
+                                                                ::contains)
+                                                .anyMatch(replaced))
+                        .map(current ->
+                                spec.changeTask(task ->
+                                        task.withForceUpdate(current.task().forceUpdate() + 1)))
+                        .orElse(spec));
     }
 
     private static Stream<ProjectMount> sharedFiles(ServiceSpec spec) {
@@ -206,8 +202,11 @@ public final class RollbackPlanner {
         var now = new ServiceVolumes(current);
         var then = new ServiceVolumes(earlier);
         var claimed = new TreeSet<>(then.listed());
-        claimed.removeIf(now::follows);
-        now.listed().stream().filter(then::uses).forEach(claimed::add);
+        // one spec may name a volume that the other lists through the template of the slot
+        claimed.removeIf(name -> now.follows(name) && !now.lists(name));
+        now.listed().stream()
+                .filter(name -> then.uses(name) && !then.lists(name))
+                .forEach(claimed::add);
         if (claimed.equals(Set.copyOf(then.listed()))) {
             return earlier;
         }

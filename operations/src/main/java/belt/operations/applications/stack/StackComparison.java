@@ -153,7 +153,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
 
     /// A service cannot change its mode, and these become jobs although the file specifies no mode.
     private boolean isReplaced(ServiceSummary before, ServiceSpec spec) {
-        if (TaskOption.KEEP_UNHEALTHY.isSet(spec.container())) {
+        if (TaskOption.followsCompose(spec)) {
             return before.isJob() != spec.job(); // in a Compose project, depends_on decides it
         }
         return !before.isJob()

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.StackLabel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public final class StackNames {
     /// Each stack with the number of its services.
     public static Map<String, Long> all(ClusterClient client) {
         return client.services().list().stream()
-                .map(service -> Optional.ofNullable(service.labels().get(StackSpec.LABEL)))
+                .map(service -> Optional.ofNullable(service.labels().get(StackLabel.NAME)))
                 .flatMap(Optional::stream)
                 .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting()));
     }

@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.route.Route;
@@ -81,7 +82,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         return live.services().stream()
                 .map(ServiceSummary::labels)
                 .filter(labels -> labels.containsKey(MARK))
-                .map(labels -> labels.getOrDefault(StackSpec.LABEL, ""))
+                .map(labels -> labels.getOrDefault(StackLabel.NAME, ""))
                 .filter(name -> !name.isEmpty() && !name.equals(stack))
                 .distinct()
                 .sorted()

@@ -44,7 +44,10 @@ public final class StackPlanner {
                         BindState.read(manager, all.services(), stack.source().binds()),
                         out);
         binds.checkNodes(manager, out);
-        return binds.addTo(planObjects(manager, binds.stack(), all, options), manager);
+        return binds.addTo(
+                planObjects(
+                        manager, AnonymousVolumes.assumeDeployed(binds.stack(), all), all, options),
+                manager);
     }
 
     private StackPlan planObjects(

@@ -1,14 +1,21 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.StopRequest;
+import belt.model.Mount;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
@@ -16,11 +23,14 @@ import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What the steps of a {@link StackPlan} act on, and what they pass to later steps: the digests of images, and how to undo their changes.
@@ -38,6 +48,10 @@ public final class StackRun {
     /// The images whose digests were unknown when the plan was made, by name.
     private final Map<String, PinnedImage> pinned = new HashMap<>();
 
+    /// The paths of the `VOLUME` instructions of the inspected images, by service.
+    private final Map<String, List<String>> imageVolumes = new HashMap<>();
+
+    private List<StackStep> steps = List.of();
     private @Nullable ReleaseRecorder releases;
 
     public StackRun(
@@ -63,6 +77,8 @@ public final class StackRun {
     }
 
     void begin(StackPlan plan) {
+        steps = plan.steps();
+        imageVolumes.clear();
         releases = new ReleaseRecorder(out, plan);
     }
 
@@ -107,16 +123,69 @@ public final class StackRun {
         pinned.putAll(images.lookUp(manager(), stack, LiveStack.NOTHING, Images.Resolve.ALWAYS));
     }
 
-    /// A spec with the digest that an earlier step has found for its image.
+    void inspectImages() throws InterruptedException {
+        var requests = new ArrayList<ImageInspector.Request>();
+        for (StackStep step : steps) {
+            ServiceSpec spec = step.deployed().map(each -> withDigest(each, "")).orElse(null);
+            if (spec == null
+                    || spec.exec()
+                    || !TaskOption.followsCompose(spec)
+                    || spec.labels().containsKey(StackSpec.ONE_OFF_LABEL)) {
+                continue;
+            }
+            Set<String> running = Set.of();
+            if (step instanceof StackStep.UpdateService update
+                    && ClusterImage.find(spec.image()).isEmpty()) {
+                ServiceSummary live = manager().services().require(update.id());
+                if (AnonymousVolumes.areKnown(live.spec(), spec)) {
+                    continue;
+                }
+                running =
+                        manager().tasks().sample(live, Map.of()).tasks().stream()
+                                .filter(TaskSummary::running)
+                                .map(TaskSummary::nodeId)
+                                .collect(Collectors.toSet());
+            }
+            if (ImageName.pinned(spec.image()) && ClusterImage.find(spec.image()).isEmpty()) {
+                out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
+            }
+            requests.add(new ImageInspector.Request(spec, login(spec), running));
+        }
+        imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
+    }
+
+    /// A spec with the digest and the volumes that earlier steps have found for its image.
     ///
     /// @param currentImage empty for a new service
-    ServiceSpec withDigest(ServiceSpec spec, String currentImage) {
+    ServiceSpec complete(ServiceSpec spec, String currentImage) {
+        List<String> planned = spec.container().imageVolumes();
+        ServiceSpec complete =
+                AnonymousVolumes.withImageVolumes(
+                        spec, imageVolumes.getOrDefault(spec.name(), planned));
+        for (String path : complete.container().imageVolumes()) {
+            if (!planned.contains(path)) {
+                out.warnOnce(
+                        "%s: the image's volume %s keeps each container on the node with its data, and updates stop the old container first. If the data is disposable, list the path under tmpfs"
+                                .formatted(spec.name(), path));
+            }
+        }
+        for (Mount mount : spec.container().mounts()) {
+            if (!complete.container().mounts().contains(mount)) {
+                out.warnOnce(
+                        "%s: the new image has no volume at %s; the data stays in volume %s, which is no longer mounted"
+                                .formatted(spec.name(), mount.target(), mount.source()));
+            }
+        }
+        return withDigest(complete, currentImage);
+    }
+
+    private ServiceSpec withDigest(ServiceSpec spec, String currentImage) {
         PinnedImage image = pinned.get(spec.image());
         return image == null ? spec : image.applyTo(spec, currentImage);
     }
 
-    Secret login(ServiceSpec spec) {
-        return images.login(spec);
+    Secret login(ServiceSpec spec) throws InterruptedException {
+        return images.login(manager(), spec);
     }
 
     /// Registers the removal of an object that a step has created.

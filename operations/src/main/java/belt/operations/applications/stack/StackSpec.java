@@ -31,8 +31,6 @@ public record StackSpec(
         List<FileSpec> files,
         Map<String, ServiceSpec> services,
         StackSource source) {
-    /// The label by which Docker's client finds a stack's objects.
-    public static final String LABEL = "com.docker.stack.namespace";
 
     /// The service label with the image as written in the file.
     public static final String IMAGE_LABEL = "com.docker.stack.image";

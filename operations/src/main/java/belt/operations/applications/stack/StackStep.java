@@ -190,7 +190,7 @@ public sealed interface StackStep extends Step<StackRun> {
             String id =
                     manager.services()
                             .create(
-                                    ResourceKind.withFileIds(manager, run.withDigest(spec, "")),
+                                    ResourceKind.withFileIds(manager, run.complete(spec, "")),
                                     run.login(spec));
             run.onFailure(() -> manager.services().remove(id));
         }
@@ -227,7 +227,7 @@ public sealed interface StackStep extends Step<StackRun> {
                                         .ifPresent(run.out()::warnOnce);
                                 return Reconciler.reconcile(
                                                 live,
-                                                run.withDigest(wanted, live.image()),
+                                                run.complete(wanted, live.image()),
                                                 Ownership.WHOLE)
                                         .spec();
                             },
@@ -433,11 +433,19 @@ public sealed interface StackStep extends Step<StackRun> {
         public void execute(StackRun run) {}
     }
 
-    /// Updates the stack's stored releases. Plans do not list these steps.
+    /// Plans do not list these steps, which change none of the stack's objects.
     sealed interface Bookkeeping extends StackStep {
         @Override
         default PlannedChange planned() {
             return PlannedChange.keep("releases", "", "");
+        }
+    }
+
+    /// Finds the image volumes of the Compose services that the plan deploys.
+    record InspectImages() implements Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.inspectImages();
         }
     }
 

@@ -3,6 +3,7 @@ package belt.operations.data.volume;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.model.backup.BackupSettings;
@@ -68,7 +69,7 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
     /// The label that assigns an object to the job's stack.
     Map<String, String> stackLabels() {
         var labels = new HashMap<>(service.labels());
-        labels.keySet().retainAll(Set.of("com.docker.stack.namespace"));
+        labels.keySet().retainAll(Set.of(StackLabel.NAME));
         return labels;
     }
 }

@@ -182,7 +182,7 @@ class BindPlanTest {
         assertThat(plan("./state:/a:ro, ./html:/b").services().values())
                 .flatExtracting(spec -> spec.container().projectMounts())
                 .containsExactly(
-                        new ProjectMount("shop_bind-data-state", "", true),
+                        new ProjectMount("shop_bind-data-state", "", true, project.toString()),
                         new ProjectMount("shop_bind-files-html", "", true));
     }
 

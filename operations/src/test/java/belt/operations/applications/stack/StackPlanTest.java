@@ -8,6 +8,7 @@ import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.ServiceSpec;
 import belt.operations.applications.compose.ComposeReader;
@@ -238,7 +239,7 @@ class StackPlanTest {
     @Test
     void refusesWhatTheClusterWouldRefuseHalfway() {
         LiveStack live = deployed(wanted(SHOP));
-        LiveStack foreign = deployed(wanted(SHOP).withLabel(StackSpec.LABEL, "other"));
+        LiveStack foreign = deployed(wanted(SHOP).withLabel(StackLabel.NAME, "other"));
         assertThatThrownBy(() ->
                         FileVersions.resolve(
                                 wanted(SHOP), foreign, (file, _) -> file.name().equals("shop_pw")))

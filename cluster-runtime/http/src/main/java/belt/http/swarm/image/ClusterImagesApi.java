@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// `/belt/v1/images`, and the answers that a registry would give for these images, by which Docker's client pins them too.
 public final class ClusterImagesApi {
@@ -62,6 +63,11 @@ public final class ClusterImagesApi {
                         (exchange, _) -> ProgressReply.of(exchange, images()::build))
                 .on(Permission.DEPLOY, "POST", PATH + "/load", (exchange, _) -> load(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/pull", (exchange, _) -> pull(exchange))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        PATH + "/volumes",
+                        (exchange, _) -> volumes(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/tag", (exchange, _) -> tag(exchange))
                 .on(Permission.DEPLOY, "DELETE", PATH + "/tag", (exchange, _) -> untag(exchange))
                 .on(
@@ -147,14 +153,33 @@ public final class ClusterImagesApi {
 
     private void pull(Exchange exchange) throws IOException, InterruptedException {
         ClusterImages images = images();
+        String reference = reference(exchange);
+        Secret login = login(exchange);
+        ProgressReply.of(exchange, (_, _) -> images.pull(reference, login));
+    }
+
+    private void volumes(Exchange exchange) throws IOException, InterruptedException {
+        ClusterImages images = images();
+        String reference = reference(exchange);
+        Secret login = login(exchange);
+        boolean pull = exchange.query().text("pull").equals("true");
+        ProgressReply.of(
+                exchange,
+                (_, _) -> images.volumes(reference, pull, login),
+                (json, paths) -> json.array("Volumes", paths, JsonWriter::value));
+    }
+
+    private static String reference(Exchange exchange) {
         String reference = exchange.query().text("image");
         if (!ImageName.isValid(reference)) {
             throw ApiError.badRequest("'" + reference + "' is not the name of an image");
         }
-        String login = exchange.header("X-Registry-Auth");
-        ProgressReply.of(
-                exchange,
-                (_, _) -> images.pull(reference, login == null ? null : Secret.of(login)));
+        return reference;
+    }
+
+    private static @Nullable Secret login(Exchange exchange) {
+        String header = exchange.header("X-Registry-Auth");
+        return header == null ? null : Secret.of(header);
     }
 
     private void tag(Exchange exchange) throws IOException, InterruptedException {

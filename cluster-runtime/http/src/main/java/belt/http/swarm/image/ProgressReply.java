@@ -14,17 +14,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The response to long work on an image: a JSON object a line. `Output` has what a build prints; the last line has `Digest`, or `Error` and `Code`.
+/// The response to long work on an image: a JSON object a line. `Output` has what a build prints; the last line has the result, or `Error` and `Code`.
 /// Empty objects in between show that the node is alive, and end the work when its client has gone.
 final class ProgressReply {
     private static final Duration PULSE = Duration.ofSeconds(1);
 
-    /// Work that ends with a digest.
     @FunctionalInterface
-    interface Work {
-        String run(InputStream body, Consumer<String> output) throws InterruptedException;
+    interface Work<T> {
+        T run(InputStream body, Consumer<String> output) throws InterruptedException;
     }
 
     private final OutputStream out;
@@ -33,10 +33,17 @@ final class ProgressReply {
         this.out = out;
     }
 
-    static void of(Exchange exchange, Work work) throws IOException, InterruptedException {
+    /// For work that ends with a digest.
+    static void of(Exchange exchange, Work<String> work) throws IOException, InterruptedException {
+        of(exchange, work, (json, digest) -> json.text("Digest", digest));
+    }
+
+    /// @param format writes the members of the last line
+    static <T> void of(Exchange exchange, Work<T> work, BiConsumer<JsonWriter, T> format)
+            throws IOException, InterruptedException {
         InputStream body = exchange.bodyStream();
         var reply = new ProgressReply(exchange.stream(200, "application/x-ndjson"));
-        var task = new FutureTask<Consumer<JsonWriter>>(() -> reply.outcome(work, body));
+        var task = new FutureTask<Consumer<JsonWriter>>(() -> reply.outcome(work, format, body));
         Thread.ofVirtual().name("image-work").start(task);
         try {
             while (true) {
@@ -54,12 +61,13 @@ final class ProgressReply {
         }
     }
 
-    private Consumer<JsonWriter> outcome(Work work, InputStream body)
+    private <T> Consumer<JsonWriter> outcome(
+            Work<T> work, BiConsumer<JsonWriter, T> format, InputStream body)
             throws IOException, InterruptedException {
         Consumer<JsonWriter> last;
         try {
-            String digest = work.run(new Unclosed(body), this::output);
-            last = json -> json.text("Digest", digest);
+            T result = work.run(new Unclosed(body), this::output);
+            last = json -> format.accept(json, result);
         } catch (BeltException e) {
             last =
                     json -> {

@@ -47,4 +47,10 @@ public interface ClusterImages {
 
     /// Removes a name on this manager only.
     void untag(String name) throws InterruptedException;
+
+    /// The paths of an image's `VOLUME` instructions.
+    ///
+    /// @param pull whether to pull the image from its registry if the node lacks it
+    List<String> volumes(String reference, boolean pull, @Nullable Secret login)
+            throws InterruptedException;
 }

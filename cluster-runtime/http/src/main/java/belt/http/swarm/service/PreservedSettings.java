@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.ClaimLabel;
+import belt.core.StackLabel;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClientKind;
@@ -107,7 +108,7 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
         boolean scalesOnPurpose =
                 edited
                         || (sent.autoscale().isPresent()
-                                && !sent.labels().containsKey(StackBackupJobs.NAMESPACE));
+                                && !sent.labels().containsKey(StackLabel.NAME));
         if (!scalesOnPurpose
                 && stored.autoscale().isPresent()
                 && stored.replicas() > 0
@@ -137,10 +138,7 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                         ? stored.mode()
                         : new ServiceMode.ReplicatedJob(spec.replicas(), spec.replicas());
         ServiceSpec job =
-                spec.withMode(
-                                spec.labels().containsKey(StackBackupJobs.NAMESPACE)
-                                        ? mode
-                                        : stored.mode())
+                spec.withMode(spec.labels().containsKey(StackLabel.NAME) ? mode : stored.mode())
                         .withUpdate(stored.update())
                         .withRollback(stored.rollback());
         return hasRestartPolicy

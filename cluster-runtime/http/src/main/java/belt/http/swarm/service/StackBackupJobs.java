@@ -1,5 +1,6 @@
 package belt.http.swarm.service;
 
+import belt.core.StackLabel;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
@@ -13,7 +14,6 @@ import java.util.List;
 /// `docker stack rm` sends the same requests. So the jobs are omitted from the list that both commands read, and are removed together with
 /// the stack's secrets, which only `docker stack rm` deletes. A job with external secrets is removed with the stack's last service.
 final class StackBackupJobs {
-    static final String NAMESPACE = "com.docker.stack.namespace";
 
     private StackBackupJobs() {}
 
@@ -26,7 +26,7 @@ final class StackBackupJobs {
                 && !filters.has("id")
                 && !filters.has("mode")
                 && labels.size() == 1
-                && labels.getFirst().startsWith(NAMESPACE + "=");
+                && labels.getFirst().startsWith(StackLabel.NAME + "=");
     }
 
     /// Whether this is a backup job of a stack that still has services of its own.
@@ -67,9 +67,10 @@ final class StackBackupJobs {
     }
 
     private static List<Service> usersInStack(View view, StoredFile file) {
-        String stack = file.labels().get(NAMESPACE);
+        String stack = file.labels().get(StackLabel.NAME);
         return view.usersOf(file.id()).stream()
-                .filter(each -> stack != null && stack.equals(each.spec().labels().get(NAMESPACE)))
+                .filter(each ->
+                        stack != null && stack.equals(each.spec().labels().get(StackLabel.NAME)))
                 .toList();
     }
 
@@ -78,13 +79,13 @@ final class StackBackupJobs {
     }
 
     private static List<Service> siblings(View view, Service service) {
-        String stack = service.spec().labels().get(NAMESPACE);
+        String stack = service.spec().labels().get(StackLabel.NAME);
         return stack == null
                 ? List.of()
                 : view.services().stream()
                         .filter(each ->
                                 !each.id().equals(service.id())
-                                        && stack.equals(each.spec().labels().get(NAMESPACE)))
+                                        && stack.equals(each.spec().labels().get(StackLabel.NAME)))
                         .toList();
     }
 }

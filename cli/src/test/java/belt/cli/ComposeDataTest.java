@@ -1,0 +1,142 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClaimSummary;
+import belt.core.tar.TarOutput;
+import belt.daemon.testkit.FakeMachine;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.daemon.testkit.TestCluster;
+import belt.model.ServiceSpec;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What becomes of a project's data, in a cluster whose nodes store images.
+class ComposeDataTest {
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private TestCluster cluster;
+
+    @BeforeEach
+    void begin() {
+        world =
+                ServedWorld.in(
+                        folder, 2, TestCluster.builder().machines(FakeMachine::keepingImages));
+        world.run().env.put("BELT_TIMEOUT", "20s");
+        cluster = world.served().nodes();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void push(String name, String volumes) throws IOException {
+        try (OutputStream out = Files.newOutputStream(folder.resolve("image.tar"))) {
+            var tar = new TarOutput(out);
+            tar.file(
+                    "config.json",
+                    """
+                    {"architecture": "amd64", "config": {"Volumes": %s}, "rootfs": {"diff_ids": []}}
+                    """
+                            .formatted(volumes)
+                            .getBytes(StandardCharsets.UTF_8));
+            tar.file(
+                    "manifest.json",
+                    "[{\"Config\":\"config.json\",\"Layers\":[]}]"
+                            .getBytes(StandardCharsets.UTF_8));
+            tar.finish();
+        }
+        world.run().belt(0, "image", "push", "--archive", "image.tar", name);
+    }
+
+    private String up(int exit, String services) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"), "name: shop\nservices:\n" + services.indent(2));
+        return compose(exit, "up -d");
+    }
+
+    private String compose(int exit, String line) {
+        world.run().belt(exit, ("compose " + line).split(" "));
+        return world.run().out;
+    }
+
+    private ServiceSpec database() {
+        return cluster.api().services().require("shop_db").spec();
+    }
+
+    @Test
+    void imageVolumesAreClaimedFromTheFirstTaskOn() throws IOException {
+        push("db:1", "{\"/data/\": {}, \"/run\": {}}");
+        push("db:2", "{\"/data\": {}}");
+        push("db:3", "null");
+        up(0, "db: {image: 'belt.internal/db:1', tmpfs: [/run]}");
+        assertThat(world.run().err).contains("the image's volume /data keeps");
+        List<String> volumes = cluster.tasks().all().getFirst().spec().claims(1);
+        assertThat(volumes).hasSize(1);
+        assertThat(cluster.api().volumes().claims())
+                .extracting(ClaimSummary::volume)
+                .isEqualTo(volumes);
+        compose(0, "up -d");
+        assertThat(cluster.api().services().require("shop_db").previousSpec()).isEmpty();
+
+        up(0, "db: {image: 'belt.internal/db:2', deploy: {replicas: 2}}");
+        assertThat(database().claims(1)).isEqualTo(volumes);
+        assertThat(database().claims(2)).hasSize(1).isNotEqualTo(volumes);
+        assertThat(compose(0, "down -v --plan")).contains(volumes).contains(database().claims(2));
+        compose(0, "rollback -y");
+        assertThat(database().claims(1)).isEqualTo(volumes);
+
+        up(0, "db: {image: 'belt.internal/db:3'}");
+        assertThat(world.run().err).contains("the new image has no volume at /data");
+        assertThat(database().container().mounts()).isEmpty();
+        compose(0, "rollback -y");
+        assertThat(database().claims(1)).isEqualTo(volumes);
+        up(0, "db: {image: 'belt.internal/db:2', volumes: [/data]}");
+        assertThat(database().claims(1)).isEqualTo(volumes);
+
+        up(0, "db: {image: 'belt.internal/db:2', deploy: {replicas: 2}}");
+        up(0, "db: {image: 'belt.internal/db:2'}");
+        compose(0, "rollback -y");
+        assertThat(database().claims(2)).hasSize(1).isNotEqualTo(volumes);
+    }
+
+    @Test
+    void anUnavailableImageChangesNothing() throws IOException {
+        up(1, "db: {image: '127.0.0.1:5000/db'}");
+        assertThat(world.run().err).contains("image.not-pulled");
+        assertThat(cluster.api().services().list()).isEmpty();
+    }
+
+    @Test
+    void aRollbackRestartsAServiceWhoseFilesAJobHasReplaced() throws IOException {
+        push("app:1", "null");
+        Path code =
+                Files.writeString(
+                        Files.createDirectory(folder.resolve("app")).resolve("main.py"), "1");
+        FakeTasks.Rule succeeding = cluster.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        up(
+                0,
+                """
+                migrate: {image: 'belt.internal/app:1', volumes: ['./app:/app']}
+                web: {image: 'belt.internal/app:1', volumes: ['./app:/app'], depends_on: {migrate: {condition: service_completed_successfully}}}
+                """);
+        succeeding.lift();
+        cluster.tasks().exit(FakeTask.ofService("shop_migrate"), 1);
+        Files.writeString(code, "2");
+        assertThat(compose(0, "up --plan"))
+                .containsPattern("bind content: shop_bind-files-app, version \\p{XDigit}+\n");
+        compose(1, "up -d");
+        compose(0, "rollback -y");
+        assertThat(cluster.tasks().all()).filteredOn(FakeTask.ofService("shop_web")).hasSize(2);
+    }
+}

@@ -1,0 +1,147 @@
+package belt.operations.applications.image;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.core.Secret;
+import belt.core.Sha256;
+import belt.core.StopRequest;
+import belt.model.Availability;
+import belt.model.ContainerFeatures;
+import belt.model.Platform;
+import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.applications.relocation.PlannedNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Reads the `VOLUME` instructions of images before any task uses them. Only an engine that has an image can tell, so one node pulls it.
+public final class ImageInspector {
+    private static final int MAX_PARALLEL = 4;
+    private static final int MAX_PULLS = 2;
+    private static final int MAX_SEARCHED = 20;
+
+    /// @param running the ids of the nodes that run the service now, and will probably need the image anyway
+    public record Request(ServiceSpec spec, Secret login, Set<String> running) {}
+
+    private final Apis apis;
+    private final Cancellation cancellation;
+
+    public ImageInspector(Apis apis, StopRequest stop) {
+        this.apis = apis;
+        this.cancellation = new Cancellation(stop);
+    }
+
+    /// @return the paths by service; empty if no node has an engine
+    /// @throws BeltException.OperationFailed if an image is not available
+    public Map<String, List<String>> volumes(List<Request> requests) throws InterruptedException {
+        if (requests.isEmpty()) {
+            return Map.of();
+        }
+        ClusterClient manager = apis.manager().client();
+        List<NodeSummary> nodes = manager.nodes().list();
+        if (nodes.stream().noneMatch(NodeSummary::keepsImages)) {
+            return Map.of();
+        }
+        List<Fanout.Job<List<String>>> jobs =
+                requests.stream()
+                        .map(each ->
+                                new Fanout.Job<>(
+                                        each.spec().name(), () -> inspect(each, manager, nodes)))
+                        .toList();
+        var volumes = new HashMap<String, List<String>>();
+        for (Outcome<List<String>> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done<List<String>>(var service, var paths) ->
+                        volumes.put(service, paths);
+                case Outcome.Failed<List<String>>(_, BeltException problem) -> throw problem;
+            }
+        }
+        return volumes;
+    }
+
+    private record Attempt(Supplier<ClusterClient> node, boolean pull) {}
+
+    private List<String> inspect(Request request, ClusterClient manager, List<NodeSummary> nodes)
+            throws InterruptedException {
+        String image = request.spec().image();
+        var attempts = new ArrayList<Attempt>();
+        if (ClusterImage.find(image).isEmpty()) {
+            List<Supplier<ClusterClient>> candidates = candidates(request, nodes);
+            if (!ImageName.pinned(image)) {
+                // it may be in no registry
+                candidates.forEach(node -> attempts.add(new Attempt(node, false)));
+            }
+            candidates.stream()
+                    .limit(MAX_PULLS)
+                    .forEach(node -> attempts.add(new Attempt(node, true)));
+        }
+        attempts.add(new Attempt(() -> manager, true));
+        var reasons = new LinkedHashSet<String>();
+        for (Attempt attempt : attempts) {
+            try {
+                return cancellation.run(() ->
+                        attempt.node()
+                                .get()
+                                .images()
+                                .volumes(
+                                        image,
+                                        attempt.pull(),
+                                        request.login(),
+                                        _ -> cancellation.check()));
+            } catch (BeltException e) {
+                if (attempt.pull()) {
+                    reasons.add(String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        throw new BeltException.OperationFailed(
+                        ImageProblem.NOT_PULLED,
+                        "cannot get image " + image + " for service " + request.spec().name())
+                .withDetail(String.join("\n", reasons));
+    }
+
+    /// The nodes that are most likely to run the service come first.
+    private List<Supplier<ClusterClient>> candidates(Request request, List<NodeSummary> nodes) {
+        MachineNodes machines = apis.machineNodes(nodes);
+        ServiceSpec spec = request.spec();
+        return nodes.stream()
+                .filter(node ->
+                        node.ready()
+                                && node.keepsImages()
+                                && node.description()
+                                        .features()
+                                        .containsAll(
+                                                ContainerFeatures.CURRENT.requiredBy(
+                                                        spec.container())))
+                .sorted(
+                        Comparator.comparing((NodeSummary node) -> !suits(node, spec))
+                                .thenComparing(node -> !request.running().contains(node.id()))
+                                .thenComparing(node -> Sha256.ofText(spec.image() + node.id())))
+                .flatMap(node -> machines.findMachine(node).stream())
+                .limit(MAX_SEARCHED)
+                .<Supplier<ClusterClient>>map(machine -> () -> apis.of(machine))
+                .toList();
+    }
+
+    private static boolean suits(NodeSummary node, ServiceSpec spec) {
+        List<Platform> platforms = spec.task().placement().platforms();
+        return node.availability() == Availability.ACTIVE
+                && spec.constraints().stream().allMatch(PlannedNode.of(node)::mayMeet)
+                && (platforms.isEmpty()
+                        || platforms.stream()
+                                .anyMatch(each ->
+                                        each.architecture().equals(Builders.architecture(node))));
+    }
+}
