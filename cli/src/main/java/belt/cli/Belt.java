@@ -11,6 +11,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.command.Values;
 import belt.cli.command.account.AccountCommands;
+import belt.cli.command.alert.AlertCommands;
 import belt.cli.command.basic.BasicCommands;
 import belt.cli.command.bench.BenchCommands;
 import belt.cli.command.cert.CertificateCommands;
@@ -173,6 +174,7 @@ public final class Belt {
                         new UpgradeCommands(),
                         new CertificateCommands(),
                         new OperatorCommands(),
+                        new AlertCommands(),
                         new TuneCommands(),
                         new ServiceCommands(),
                         new GatewayCommands(),

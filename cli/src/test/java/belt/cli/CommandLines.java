@@ -84,6 +84,7 @@ final class CommandLines {
                     doctor node1
                     net explain web
                     monitor status
+                    alert ls
                     dashboard
                     history
                     op ls
@@ -143,6 +144,7 @@ final class CommandLines {
                     monitor up --detach node2
                     monitor up --detach --influxdb node2
                     monitor down
+                    alert test
                     monitor push http://192.0.2.9:8086/write?db=telegraf
                     operator create ada --role read
                     operator revoke bob

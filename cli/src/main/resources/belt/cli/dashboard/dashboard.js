@@ -223,6 +223,25 @@ function showServices() {
   replaceIfChanged(byId('services'), rows);
 }
 
+/** Fills a table whose last column is the problem, and hides its section if it is empty. */
+function showTable(id, entries, columns) {
+  byId(id).closest('section').hidden = !entries.length;
+  replaceIfChanged(byId(id), entries.map(entry => {
+    const row = make('tr');
+    row.append(...columns(entry).map(text => make('td', '', text)), make('td', 'bad', entry.problem));
+    return row;
+  }));
+}
+
+function showRoutes() {
+  showTable('routes', board.routes, route => [route.url, route.service]);
+}
+
+function showVolumes() {
+  showTable('volumes', board.volumes, volume => [
+    volume.name, volume.node + (volume.moving ? ' (moving)' : ''), volume.backedUp ? new Date(volume.backedUp).toLocaleString() : 'none']);
+}
+
 /** One measure over time, or a line of text where it never changed. */
 function plot(title, samples, column, className, summary) {
   const values = samples.map(sample => sample[column]);
@@ -355,7 +374,7 @@ function openDetails(event) {
 }
 
 function show() {
-  [showSummary, showAge, showProblems, showGroups, showMap, showServices, showTrend, showPaths, showEvents, showDetails].forEach(each => each());
+  [showSummary, showAge, showProblems, showGroups, showMap, showServices, showRoutes, showVolumes, showTrend, showPaths, showEvents, showDetails].forEach(each => each());
 }
 
 async function follow() {

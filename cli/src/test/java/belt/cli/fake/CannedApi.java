@@ -107,6 +107,17 @@ public final class CannedApi implements AutoCloseable {
                 """);
         answers.put("/belt/v1/logs", "");
         answers.put(
+                "/belt/v1/problems",
+"""
+{"Problems":[{"Kind":"job-failed","Subject":"report","Owner":"report","Message":"job report failed","Command":"belt why report","Since":"2026-05-04T10:00:00Z"}]}
+""");
+        answers.put("/belt/v1/alerts/test", "{\"Errors\":{\"ops\":\"\"}}");
+        answers.put(
+                "/belt/v1/resources/alert-receiver",
+"""
+[{"Name":"ops","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":""}]
+""");
+        answers.put(
                 "/belt/v1/container-features",
                 JsonObject.empty()
                         .put(ContainerFeatures.CURRENT.supported(), "Features")
@@ -126,7 +137,8 @@ public final class CannedApi implements AutoCloseable {
                 "/belt/v1/overview",
                 """
                 {"Nodes":[{"ID":"n1","Name":"node1","State":"ready","Availability":"active","Manager":"leader","Running":1}],
-                "Services":[{"ID":"s1","Name":"web","Mode":"replicated","Running":1,"Desired":2}],"Samples":[]}\
+                "Services":[{"ID":"s1","Name":"web","Mode":"replicated","Running":1,"Desired":2}],"Samples":[],
+                 "Routes":[{"URL":"http://web.test/","Host":"web.test","Path":"/","Service":"web"}],"Volumes":[{"Name":"data","Node":"node1"}]}\
                 """);
         answers.put(
                 "/belt/v1/balance",

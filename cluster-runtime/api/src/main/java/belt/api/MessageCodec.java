@@ -78,7 +78,8 @@ public final class MessageCodec {
                     entry(61, VolumeMessage.ListVolumes.class),
                     entry(62, VolumeMessage.VolumeList.class),
                     entry(63, VolumeMessage.BackupCall.class),
-                    entry(64, VolumeMessage.BackupReply.class));
+                    entry(64, VolumeMessage.BackupReply.class),
+                    entry(65, SessionMessage.Warnings.class));
 
     private static final Map<Class<?>, Byte> NUMBERS = numbers();
 

@@ -7,6 +7,7 @@ import belt.model.Location;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.health.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -110,6 +111,13 @@ public sealed interface SessionMessage extends Message {
     record Standby(List<ManagerAddress> managers, Duration within) implements SessionMessage {
         public Standby {
             managers = List.copyOf(managers);
+        }
+    }
+
+    /// ↑ Replaces the node's warnings. A session starts without any, so a healthy node never sends this.
+    record Warnings(List<NodeWarning> warnings) implements SessionMessage {
+        public Warnings {
+            warnings = List.copyOf(warnings);
         }
     }
 }

@@ -136,6 +136,10 @@ public final class ClusterClient implements AutoCloseable {
         return new ResourceClient(api);
     }
 
+    public HealthClient health() {
+        return new HealthClient(api);
+    }
+
     public NodeClient nodes() {
         return new NodeClient(api);
     }

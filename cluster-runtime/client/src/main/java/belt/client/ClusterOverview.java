@@ -4,19 +4,91 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeState;
 import belt.model.Reachability;
+import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What a dashboard shows of the cluster.
 ///
 /// @param samples of the last hour, the oldest first
-public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sample> samples) {
+public record ClusterOverview(
+        List<Node> nodes,
+        List<Service> services,
+        List<Sample> samples,
+        List<Route> routes,
+        List<Volume> volumes,
+        List<ClusterProblem> problems) {
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
         samples = List.copyOf(samples);
+        routes = List.copyOf(routes);
+        volumes = List.copyOf(volumes);
+        problems = List.copyOf(problems);
+    }
+
+    /// What an older leader reports.
+    public ClusterOverview(List<Node> nodes, List<Service> services, List<Sample> samples) {
+        this(nodes, services, samples, List.of(), List.of(), List.of());
+    }
+
+    public record Route(String url, String host, String path, String service) {
+        private static Route of(JsonObject route) {
+            return new Route(
+                    route.text("URL"),
+                    route.text("Host"),
+                    route.text("Path"),
+                    route.text("Service"));
+        }
+    }
+
+    /// A claimed volume.
+    ///
+    /// @param backedUp the time of its last good backup
+    public record Volume(String name, String node, boolean moving, Optional<Instant> backedUp) {
+        private static Volume of(JsonObject volume) {
+            return new Volume(
+                    volume.text("Name"),
+                    volume.text("Node"),
+                    volume.flag("Moving"),
+                    Optional.of(volume.text("BackedUpAt"))
+                            .filter(time -> !time.isEmpty())
+                            .map(ApiValues::time));
+        }
+    }
+
+    /// The first problem that affects a route.
+    public Optional<ProblemKind> findProblem(Route route) {
+        return problems.stream()
+                .filter(each ->
+                        switch (each.kind()) {
+                            case ROUTE_NO_PROXY, ROUTE_NO_BACKEND ->
+                                    each.subject().equals(route.host() + route.path());
+                            case CERTIFICATE_MISSING, CERTIFICATE_EXPIRING ->
+                                    each.subject().equals(route.host());
+                            case SERVICE_CRASH_LOOP -> each.subject().equals(route.service());
+                            default -> false;
+                        })
+                .map(ClusterProblem::kind)
+                .findFirst();
+    }
+
+    /// The first problem that affects a volume.
+    public Optional<ProblemKind> findProblem(Volume volume) {
+        return problems.stream()
+                .filter(each ->
+                        switch (each.kind()) {
+                            case BACKUP_FAILED, BACKUP_OVERDUE ->
+                                    each.subject().equals(volume.name());
+                            case NODE_DOWN, DISK_FULL -> each.owner().equals(volume.node());
+                            default -> false;
+                        })
+                .map(ClusterProblem::kind)
+                .findFirst();
     }
 
     /// The tasks that run, which is also the sum over the nodes.
@@ -178,6 +250,9 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
         return new ClusterOverview(
                 overview.objects("Nodes").stream().map(Node::of).toList(),
                 overview.objects("Services").stream().map(Service::of).toList(),
-                overview.objects("Samples").stream().map(Sample::of).toList());
+                overview.objects("Samples").stream().map(Sample::of).toList(),
+                overview.objects("Routes").stream().map(Route::of).toList(),
+                overview.objects("Volumes").stream().map(Volume::of).toList(),
+                HealthClient.decode(overview));
     }
 }

@@ -107,6 +107,22 @@ public final class ResourceClient {
         }
     }
 
+    /// Creates or replaces a resource and its secret content. The kind must have no legacy form.
+    public <T extends Record> void put(ResourceType<T> type, String name, T value, Secret content) {
+        JsonObject body =
+                body(type.encode(name, value))
+                        .put(
+                                Base64.getEncoder()
+                                        .encodeToString(
+                                                content.reveal().getBytes(StandardCharsets.UTF_8)),
+                                "Secret");
+        retried(() -> {
+            long version =
+                    named(list(type, name), name).map(each -> each.meta().version()).orElse(0L);
+            return api.requireSupport(() -> api.put(path(type, name, version), body));
+        });
+    }
+
     /// Creates a resource with secret content, unless one of this name exists.
     ///
     /// @return the id by which a service mounts the content

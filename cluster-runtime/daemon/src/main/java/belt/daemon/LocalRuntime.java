@@ -8,6 +8,7 @@ import belt.agent.describe.HostResources;
 import belt.agent.describe.NetworkSupport;
 import belt.agent.describe.NodeDescriber;
 import belt.agent.exec.ExecExecutor;
+import belt.agent.health.ResourceProbe;
 import belt.agent.image.NodeImages;
 import belt.agent.ingress.IngressForwarder;
 import belt.agent.network.LeaderDirectory;
@@ -39,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -387,5 +389,21 @@ final class LocalRuntime implements NodeHost {
         if (engine != null) {
             engine.close();
         }
+    }
+
+    @Override
+    public Optional<ResourceProbe> resourceProbe() {
+        return Optional.of(
+                new ResourceProbe(
+                        Path.of("/"),
+                        () -> {
+                            var directories = new ArrayList<>(List.of(Path.of("/"), stateDir));
+                            volumes()
+                                    .flatMap(EngineVolumes::findDataRoot)
+                                    .ifPresent(root ->
+                                            directories.addAll(
+                                                    List.of(root, root.resolve("volumes"))));
+                            return directories;
+                        }));
     }
 }

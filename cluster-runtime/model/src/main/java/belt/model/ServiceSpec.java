@@ -33,6 +33,9 @@ public record ServiceSpec(
         @Nullable UpdateConfig rollback,
         @Nullable EndpointSpec endpoint,
         @Nullable Secret registryAuth) {
+    /// Marks the job of a `belt compose run`.
+    public static final String ONE_OFF_LABEL = "belt.compose.run";
+
     public ServiceSpec {
         labels = Map.copyOf(labels);
     }

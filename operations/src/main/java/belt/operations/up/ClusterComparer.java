@@ -17,6 +17,7 @@ public record ClusterComparer(
         FileSteps fileSteps,
         FileRules firewalls,
         GroupsPart groups,
+        AlertsPart alerts,
         RiskForecast risks) {
     /// @param save whether the inventory may be updated: only under the lock
     public Comparison compare(boolean save) throws InterruptedException {
@@ -39,6 +40,7 @@ public record ClusterComparer(
         }
         if (whole) {
             every.addAll(groups.steps(file, all));
+            every.addAll(alerts.steps(file, all));
         }
         return new Comparison(
                 current,

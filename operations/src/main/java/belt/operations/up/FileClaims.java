@@ -91,7 +91,8 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                         file.project(),
                         file.proxy(),
                         file.pool(),
-                        file.rules()),
+                        file.rules(),
+                        file.alerts()),
                 plan);
     }
 

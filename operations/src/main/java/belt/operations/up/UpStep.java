@@ -1,9 +1,11 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
+import belt.core.Secret;
 import belt.core.Words;
 import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
+import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
 import belt.operations.applications.stack.PortExposure;
 import belt.operations.applications.stack.StackPlan;
@@ -439,6 +441,34 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public void execute(UpTarget target) throws InterruptedException {
             target.groups().endController();
+        }
+    }
+
+    record SetWebhook(String name, AlertReceiver receiver, Secret url, boolean exists)
+            implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            String detail = Words.lower(receiver.format());
+            return exists
+                    ? PlannedChange.update("webhook", name, detail + ", new URL or format")
+                    : PlannedChange.create("webhook", name, detail);
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.alerts().store(name, receiver, url);
+        }
+    }
+
+    record RemoveWebhook(String name) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove("webhook", name, "");
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.alerts().remove(name);
         }
     }
 

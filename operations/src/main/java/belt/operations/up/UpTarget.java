@@ -12,4 +12,5 @@ public record UpTarget(
         ClusterChanges services,
         StackRun stacks,
         FileRules firewalls,
-        GroupSetup groups) {}
+        GroupSetup groups,
+        AlertsPart alerts) {}

@@ -122,8 +122,8 @@ public final class UpWiring {
                 new ClusterChanges(apis),
                 applications.stackRun(),
                 fileRules(file, compose),
-                new GroupSetup(
-                        inventory, apis, membership.joinUserData(progress), nodes, progress));
+                new GroupSetup(inventory, apis, membership.joinUserData(progress), nodes, progress),
+                alerts());
     }
 
     /// For a cluster that has no folder yet.
@@ -161,7 +161,12 @@ public final class UpWiring {
                 steps,
                 fileRules(file, compose),
                 groups(),
+                alerts(),
                 risks);
+    }
+
+    private AlertsPart alerts() {
+        return new AlertsPart(access.apis(), context.environment(), context.out());
     }
 
     private StateReader stateReader() {

@@ -1,10 +1,12 @@
 package belt.cli.command.dashboard;
 
+import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Sample;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
 import belt.client.EventStream.Event;
+import belt.model.health.ProblemKind;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.dashboard.EventText;
 import belt.operations.diagnosis.dashboard.NodeGroups;
@@ -13,6 +15,7 @@ import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Path;
 import belt.operations.diagnosis.why.Details;
 import belt.operations.diagnosis.why.Explanation;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +36,16 @@ final class BoardJson {
         data.put("problems", board.problems().stream().map(BoardJson::problem).toList());
         data.put("nodes", nodes.stream().map(BoardJson::node).toList());
         data.put("services", board.overview().services().stream().map(BoardJson::service).toList());
+        data.put(
+                "routes",
+                board.overview().routes().stream()
+                        .map(each -> route(board.overview(), each))
+                        .toList());
+        data.put(
+                "volumes",
+                board.overview().volumes().stream()
+                        .map(each -> volume(board.overview(), each))
+                        .toList());
         data.put("running", board.overview().running());
         data.put("desired", board.overview().desired());
         data.put("samples", board.overview().samples().stream().map(BoardJson::sample).toList());
@@ -137,5 +150,31 @@ final class BoardJson {
                         .toList(),
                 "probed",
                 diagnosis.paths().size());
+    }
+
+    private static Map<String, Object> route(
+            ClusterOverview overview, ClusterOverview.Route route) {
+        return Map.of(
+                "url",
+                route.url(),
+                "service",
+                route.service(),
+                "problem",
+                overview.findProblem(route).map(ProblemKind::id).orElse(""));
+    }
+
+    private static Map<String, Object> volume(
+            ClusterOverview overview, ClusterOverview.Volume volume) {
+        return Map.of(
+                "name",
+                volume.name(),
+                "node",
+                volume.node(),
+                "moving",
+                volume.moving(),
+                "backedUp",
+                volume.backedUp().map(Instant::toEpochMilli).orElse(0L),
+                "problem",
+                overview.findProblem(volume).map(ProblemKind::id).orElse(""));
     }
 }

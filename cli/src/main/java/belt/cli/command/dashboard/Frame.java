@@ -13,10 +13,12 @@ import belt.core.Durations;
 import belt.core.NaturalOrder;
 import belt.core.Words;
 import belt.model.Availability;
+import belt.model.health.ProblemKind;
 import belt.operations.diagnosis.dashboard.Board;
 import belt.operations.diagnosis.dashboard.EventText;
 import belt.operations.diagnosis.dashboard.NodeGroups;
 import belt.operations.diagnosis.dashboard.Problem;
+import java.net.URL;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -52,7 +54,9 @@ record Frame(
         NODES,
         SERVICES,
         PATHS,
-        EVENTS;
+        EVENTS,
+        ROUTES,
+        VOLUMES;
 
         String title() {
             return name().toLowerCase(Locale.ROOT);
@@ -62,6 +66,7 @@ record Frame(
     static final List<Page> PAGES = List.of(Page.values());
 
     private static final int NAME = 20;
+    private static final int URL = 36;
     private static final int BAR = 10;
     private static final int HEAD = 2;
     private static final String LEVELS = "▁▂▃▄▅▆▇█";
@@ -88,6 +93,8 @@ record Frame(
                     case SERVICES -> services();
                     case PATHS -> paths();
                     case EVENTS -> events();
+                    case ROUTES -> routes();
+                    case VOLUMES -> volumes();
                 };
         int room = area.rows() - HEAD - 1;
         int first = Math.min(scroll, Math.max(0, body.size() - room));
@@ -151,7 +158,7 @@ record Frame(
         String found = filter.isEmpty() ? "" : "only '" + filter + "'  ";
         String more = below > 0 ? "↓ " + below + " more  " : "";
         return line().add(more + found, Tint.NOTICE)
-                .add("1-5 page  ↑↓ scroll  / filter  q quit", Tint.DIM)
+                .add("1-7 page  ↑↓ scroll  / filter  q quit", Tint.DIM)
                 .toString();
     }
 
@@ -326,6 +333,62 @@ record Frame(
                 .cell(service.updateText(), 14, Tint.NOTICE)
                 .add(service.image(), Tint.DIM)
                 .toString();
+    }
+
+    private List<String> routes() {
+        var lines = new ArrayList<String>();
+        lines.add(
+                line().cell("ROUTE", URL, Tint.BOLD)
+                        .cell("SERVICE", NAME, Tint.BOLD)
+                        .add("PROBLEM", Tint.BOLD)
+                        .toString());
+        for (ClusterOverview.Route route : board.overview().routes()) {
+            if (passes(route.url() + " " + route.service())) {
+                lines.add(
+                        line().cell(route.url(), URL, Tint.PLAIN)
+                                .cell(route.service(), NAME, Tint.PLAIN)
+                                .add(
+                                        board.overview()
+                                                .findProblem(route)
+                                                .map(ProblemKind::id)
+                                                .orElse(""),
+                                        Tint.BAD)
+                                .toString());
+            }
+        }
+        return lines;
+    }
+
+    private List<String> volumes() {
+        var lines = new ArrayList<String>();
+        lines.add(
+                line().cell("VOLUME", NAME, Tint.BOLD)
+                        .cell("NODE", NAME, Tint.BOLD)
+                        .cell("LAST BACKUP", 14, Tint.BOLD)
+                        .add("PROBLEM", Tint.BOLD)
+                        .toString());
+        for (ClusterOverview.Volume volume : board.overview().volumes()) {
+            if (passes(volume.name() + " " + volume.node())) {
+                lines.add(
+                        line().cell(volume.name(), NAME, Tint.PLAIN)
+                                .cell(
+                                        volume.node() + (volume.moving() ? " (moving)" : ""),
+                                        NAME,
+                                        Tint.PLAIN)
+                                .cell(
+                                        volume.backedUp().map(this::ago).orElse("none"),
+                                        14,
+                                        Tint.PLAIN)
+                                .add(
+                                        board.overview()
+                                                .findProblem(volume)
+                                                .map(ProblemKind::id)
+                                                .orElse(""),
+                                        Tint.BAD)
+                                .toString());
+            }
+        }
+        return lines;
     }
 
     private List<String> paths() {

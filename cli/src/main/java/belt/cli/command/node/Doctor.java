@@ -9,6 +9,7 @@ import belt.cli.command.Spec;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.model.health.ClusterProblem;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.DiagnosisWiring;
@@ -59,7 +60,7 @@ final class Doctor implements Command {
             warnOfOthers(call, apis, machines);
         }
         if (!call.has(fix)) {
-            return report(call, diagnosis);
+            return report(call, apis, diagnosis);
         }
         Map<String, String> repairs = repairs(diagnosis);
         return Execution.of(
@@ -73,10 +74,11 @@ final class Doctor implements Command {
                 .exit(() -> {
                     if (repairs.isEmpty()) {
                         call.out().say("nothing to repair");
-                        return report(call, diagnosis);
+                        return report(call, apis, diagnosis);
                     }
                     repair(call, apis, machines, repairs);
-                    return report(call, withTrial(call, apis, examination.runInTurn(machines)));
+                    return report(
+                            call, apis, withTrial(call, apis, examination.runInTurn(machines)));
                 });
     }
 
@@ -143,9 +145,25 @@ final class Doctor implements Command {
         return repairs;
     }
 
-    private static int report(Call call, Diagnosis diagnosis) {
-        new DoctorReport(diagnosis).print(call.out());
-        return diagnosis.healthy() ? Exit.DONE : Exit.FAILED;
+    private static int report(Call call, Apis apis, Diagnosis diagnosis)
+            throws InterruptedException {
+        var report = new DoctorReport(diagnosis, problems(call, apis, diagnosis));
+        report.print(call.out());
+        return report.healthy() ? Exit.DONE : Exit.FAILED;
+    }
+
+    /// The leader's problems; if nodes are named, only theirs.
+    private static List<ClusterProblem> problems(Call call, Apis apis, Diagnosis diagnosis)
+            throws InterruptedException {
+        try {
+            return apis.manager().client().health().problems().stream()
+                    .filter(each ->
+                            call.arguments().isEmpty() || diagnosis.nodes().contains(each.owner()))
+                    .toList();
+        } catch (BeltException e) {
+            call.out().warn("cannot read the leader's list of problems: " + e.getMessage());
+            return List.of();
+        }
     }
 
     private static void repair(

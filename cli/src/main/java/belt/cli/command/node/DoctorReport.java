@@ -4,6 +4,7 @@ import belt.cli.output.Out;
 import belt.cli.output.PathMatrix;
 import belt.cli.output.View;
 import belt.core.Words;
+import belt.model.health.ClusterProblem;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.diagnosis.doctor.Path;
@@ -12,9 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What `belt doctor` prints: which nodes reach which, and below it each cause.
-record DoctorReport(Diagnosis diagnosis) {
+/// What `belt doctor` prints: which nodes reach which, each cause, and the leader's problems.
+record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
     private static final int MAX_UNKNOWN = 8;
+
+    boolean healthy() {
+        return diagnosis.healthy() && problems.isEmpty();
+    }
 
     void print(Out out) {
         if (out.structured()) {
@@ -32,7 +37,7 @@ record DoctorReport(Diagnosis diagnosis) {
                             + (diagnosis.unknown().size() - MAX_UNKNOWN)
                             + " more, which -o json shows");
         }
-        if (diagnosis.healthy()) {
+        if (healthy()) {
             out.line("healthy: " + Words.count(diagnosis.nodes().size(), "node"));
         }
         boolean first = matrix.isEmpty();
@@ -45,11 +50,18 @@ record DoctorReport(Diagnosis diagnosis) {
             finding.evidence().forEach(line -> out.line("  " + line));
             out.line("  fix: " + finding.command() + "  [" + finding.cause().id() + "]");
         }
+        if (!first && !problems.isEmpty()) {
+            out.line("");
+        }
+        for (ClusterProblem problem : ClusterProblem.summarize(problems)) {
+            out.line(problem.message());
+            out.line("  try: " + problem.command() + "  [" + problem.kind().id() + "]");
+        }
     }
 
-    private static View<Diagnosis> view() {
-        return View.<Diagnosis>of("diagnosis", each -> each.healthy() ? "healthy" : "ill")
-                .column("HEALTHY", each -> each.healthy() ? "yes" : "no")
+    private View<Diagnosis> view() {
+        return View.<Diagnosis>of("diagnosis", _ -> healthy() ? "healthy" : "ill")
+                .column("HEALTHY", _ -> healthy() ? "yes" : "no")
                 .column(
                         "CAUSES",
                         each ->
@@ -59,11 +71,13 @@ record DoctorReport(Diagnosis diagnosis) {
                 .data(each ->
                         ordered(
                                 "healthy",
-                                each.healthy(),
+                                healthy(),
                                 "nodes",
                                 each.nodes(),
                                 "findings",
                                 each.findings().stream().map(DoctorReport::data).toList(),
+                                "problems",
+                                problems.stream().map(ClusterProblem::fields).toList(),
                                 "unknown",
                                 each.unknown(),
                                 "paths",

@@ -15,6 +15,8 @@ import belt.client.NodeSummary;
 import belt.model.Availability;
 import belt.model.NodeState;
 import belt.model.Reachability;
+import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
 import belt.operations.diagnosis.dashboard.Board;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -83,7 +86,7 @@ class FrameTest {
         assertThat(lines(board(nodes, web, api), Page.OVERVIEW, 80, 24))
                 .containsExactly(
                         "shop  leader web1 of 3  nodes 5 (1 down)  tasks 8/11                        live",
-                        "[1 overview]  2 nodes   3 services   4 paths   5 events",
+                        "[1 overview]  2 nodes   3 services   4 paths   5 events   6 routes   7 volumes",
                         "✗ node web4 is down: heartbeat failure",
                         "  try: belt doctor web4",
                         "✗ api: 3 of 6 tasks run: api.2 on web4: task: non-zero exit (1)",
@@ -105,7 +108,7 @@ class FrameTest {
                         "",
                         "",
                         "",
-                        "1-5 page  ↑↓ scroll  / filter  q quit");
+                        "1-7 page  ↑↓ scroll  / filter  q quit");
     }
 
     @Test
@@ -140,5 +143,42 @@ class FrameTest {
             assertThat(String.join("", lines(board, page, 120, 40)))
                     .doesNotContainPattern("\\p{Cntrl}");
         }
+    }
+
+    @Test
+    void showsRoutesAndVolumesWithTheirProblems() {
+        var overview =
+                new ClusterOverview(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(new ClusterOverview.Route("https://a.test/", "a.test", "/", "web")),
+                        List.of(
+                                new ClusterOverview.Volume(
+                                        "data",
+                                        "web1",
+                                        false,
+                                        Optional.of(NOON.minusSeconds(7200)))),
+                        List.of(
+                                new ClusterProblem(
+                                        ProblemKind.ROUTE_NO_PROXY,
+                                        "a.test/",
+                                        "web",
+                                        "no proxy",
+                                        "",
+                                        NOON),
+                                new ClusterProblem(
+                                        ProblemKind.BACKUP_FAILED,
+                                        "data",
+                                        "",
+                                        "no backup",
+                                        "",
+                                        NOON)));
+        var board = new Board("shop", 1, NOON, overview, List.of(), null, "");
+        assertThat(lines(board, Page.OVERVIEW, 80, 24)).contains("✗ no proxy", "✗ no backup");
+        assertThat(lines(board, Page.ROUTES, 80, 24))
+                .anyMatch(line -> line.matches("https://a.test/ +web +route-no-proxy"));
+        assertThat(lines(board, Page.VOLUMES, 80, 24))
+                .anyMatch(line -> line.matches("data +web1 +2h00m ago +backup-failed"));
     }
 }

@@ -100,4 +100,9 @@ public final class EngineVolumes implements LocalVolumes {
                     }
                 });
     }
+
+    /// The engine's data directory; empty until the volumes have been listed.
+    public Optional<Path> findDataRoot() {
+        return storage.findDataRoot();
+    }
 }

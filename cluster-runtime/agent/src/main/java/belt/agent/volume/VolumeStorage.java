@@ -29,6 +29,7 @@ final class VolumeStorage {
 
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable CopyStore store;
+    private volatile @Nullable Path dataRoot;
     private final VolumeCatalog catalog;
 
     VolumeStorage(VolumeCatalog catalog) {
@@ -125,7 +126,9 @@ final class VolumeStorage {
     CopyStore store() throws InterruptedException {
         CopyStore known = store;
         if (known == null) {
-            known = new CopyStore(catalog, catalog.dataRoot());
+            Path root = catalog.dataRoot();
+            dataRoot = root;
+            known = new CopyStore(catalog, root);
             store = known;
         }
         return known;
@@ -179,5 +182,9 @@ final class VolumeStorage {
 
     static BeltException conflict(String message) {
         return new BeltException.Conflict(AgentProblem.VOLUME_COPY, message);
+    }
+
+    Optional<Path> findDataRoot() {
+        return Optional.ofNullable(dataRoot);
     }
 }

@@ -45,6 +45,7 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.health.ClusterProblem;
 import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
@@ -152,6 +153,18 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void endTrial() {
         cluster.endTrial();
+    }
+
+    @Override
+    public List<ClusterProblem> problems() {
+        return role.leader().map(leader -> leader.health().problems()).orElse(List.of());
+    }
+
+    @Override
+    public Map<String, String> testAlerts() {
+        return role.leader()
+                .map(leader -> leader.notifier().test(role.clock().instant()))
+                .orElse(Map.of());
     }
 
     @Override

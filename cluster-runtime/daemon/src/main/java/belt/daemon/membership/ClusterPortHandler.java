@@ -195,7 +195,10 @@ public final class ClusterPortHandler implements StreamListener {
             case VolumeMessage.VolumeList answer ->
                     leader.volumes().received(link.nodeId(), answer);
             case TaskMessage.UsageReport report -> leader.surveys().received(link.nodeId(), report);
+            case SessionMessage.Warnings(var warnings) ->
+                    leader.health().reported(link.nodeId(), warnings);
             case SessionMessage.Hello _ -> {
+                leader.health().reported(link.nodeId(), List.of());
                 leader.surveys().connected(link);
                 leader.volumes().connected(link);
                 leader.dispatcher().received(link, message);

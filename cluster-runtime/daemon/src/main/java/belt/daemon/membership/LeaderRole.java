@@ -3,11 +3,14 @@ package belt.daemon.membership;
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.control.ControlLoops;
+import belt.control.alert.HttpWebhookSender;
+import belt.control.alert.Notifier;
 import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.dispatcher.VolumeSurveys;
+import belt.control.health.HealthMonitor;
 import belt.control.https.Https;
 import belt.control.image.ImageTracker;
 import belt.control.ops.BackupOps;
@@ -40,6 +43,8 @@ public final class LeaderRole implements AutoCloseable {
     private final Https https;
     private final ImageTracker images;
     private final VolumeSurveys volumes;
+    private final Notifier notifier;
+    private final HealthMonitor health;
 
     public LeaderRole(
             Store store,
@@ -58,6 +63,8 @@ public final class LeaderRole implements AutoCloseable {
         this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
+        this.notifier = new Notifier(store, proposer, HttpWebhookSender.DEFAULT);
+        this.health = new HealthMonitor(store, membership::members, notifier, clock);
         this.volumes = new VolumeSurveys(store);
         this.images = new ImageTracker(store, clock);
     }
@@ -69,6 +76,15 @@ public final class LeaderRole implements AutoCloseable {
         push.start();
         https.start();
         images.start();
+        health.start();
+    }
+
+    public HealthMonitor health() {
+        return health;
+    }
+
+    public Notifier notifier() {
+        return notifier;
     }
 
     public Dispatcher dispatcher() {
@@ -140,6 +156,7 @@ public final class LeaderRole implements AutoCloseable {
 
     @Override
     public void close() {
+        health.close();
         https.close();
         images.close();
         push.close();

@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.agent.backup.BackupSession;
+import belt.agent.health.ResourceProbe;
 import belt.agent.image.NodeImages;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
@@ -68,6 +69,11 @@ public interface NodeRuntime {
 
     /// The calls of backup jobs to the leader; empty on a node that runs none.
     default Optional<BackupSession> backups() {
+        return Optional.empty();
+    }
+
+    /// Empty on a node that does not have a machine to itself.
+    default Optional<ResourceProbe> resourceProbe() {
         return Optional.empty();
     }
 }

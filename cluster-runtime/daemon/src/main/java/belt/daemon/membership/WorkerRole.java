@@ -4,6 +4,7 @@ import belt.agent.Agent;
 import belt.agent.AgentListener;
 import belt.agent.AgentState;
 import belt.agent.StreamConnector;
+import belt.agent.health.WarningReporter;
 import belt.agent.image.ImageExchange;
 import belt.agent.image.NodeImages;
 import belt.agent.journal.FileJournal;
@@ -70,6 +71,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final UsageReporter usage;
     private final UsageTotals totals;
     private final Optional<SpotNotices> spot;
+    private final WarningReporter warnings;
     private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
     private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
             new AtomicReference<>();
@@ -109,6 +111,13 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
         this.totals = new UsageTotals(agent::running, meter);
+        this.warnings =
+                new WarningReporter(
+                        runtime.resourceProbe(),
+                        owner.identity(),
+                        config.tlsDir(),
+                        this::send,
+                        clock);
         this.spot = SpotNotices.of(config.labels(), this::send);
         this.renewal =
                 new CertificateRenewal(
@@ -132,6 +141,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         activeRole.agent.start();
         activeRole.renewal.start();
         activeRole.spot.ifPresent(SpotNotices::start);
+        activeRole.warnings.start();
         return activeRole;
     }
 
@@ -304,6 +314,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     @Override
     public void connected(SessionMessage.Welcome welcome) {
         runtime.heartbeat(welcome.heartbeat());
+        warnings.connected();
         renewal.connected();
         runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
         images().ifPresent(ImageExchange::report);
@@ -375,6 +386,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         closed = true;
         runtime.images().ifPresent(NodeImages::leave);
         spot.ifPresent(SpotNotices::close);
+        warnings.close();
         agent.close();
         journal.close();
         timer.close();

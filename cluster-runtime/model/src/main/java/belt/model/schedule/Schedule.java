@@ -1,6 +1,7 @@
 package belt.model.schedule;
 
 import belt.core.Nearest;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -21,6 +22,9 @@ public record Schedule(Cron cron, ZoneId zone, Overlap overlap) {
     public static final String CRON = "belt.schedule";
     public static final String TIMEZONE = "belt.schedule.timezone";
     public static final String OVERLAP = "belt.schedule.overlap";
+
+    /// How long after its scheduled time a run is expected to have succeeded.
+    public static final Duration GRACE = Duration.ofHours(1);
 
     public enum Overlap {
         /// The new run is left out.

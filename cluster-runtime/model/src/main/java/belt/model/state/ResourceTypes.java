@@ -5,6 +5,8 @@ import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
 import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
+import belt.model.health.AlertDelivery;
+import belt.model.health.AlertReceiver;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +16,8 @@ public final class ResourceTypes {
             List.of(
                     AcmeAccount.KIND,
                     AcmeOrder.KIND,
+                    AlertDelivery.KIND,
+                    AlertReceiver.KIND,
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,

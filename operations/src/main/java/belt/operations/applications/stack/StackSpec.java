@@ -36,7 +36,7 @@ public record StackSpec(
     public static final String IMAGE_LABEL = "com.docker.stack.image";
 
     /// The label of the jobs of `belt compose run`, which are not part of a release.
-    public static final String ONE_OFF_LABEL = "belt.compose.run";
+    public static final String ONE_OFF_LABEL = ServiceSpec.ONE_OFF_LABEL;
 
     /// Objects that do not come from a compose file.
     public static StackSpec ofObjects(

@@ -7,7 +7,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.model.TaskState;
 import belt.model.VolumeIdentity;
-import java.time.Duration;
+import belt.model.schedule.Schedule;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -33,8 +33,6 @@ public record BackupHealth(
         Optional<Instant> time,
         Optional<Instant> checkedAt,
         String problem) {
-    /// How long after its scheduled time a backup is expected to have succeeded.
-    private static final Duration GRACE = Duration.ofHours(1);
 
     public enum State {
         NONE,
@@ -112,7 +110,7 @@ public record BackupHealth(
                         .schedule()
                         .map(schedule ->
                                 schedule.after(time.orElseGet(() -> job.service().createdAt())))
-                        .filter(due -> due.plus(GRACE).isBefore(now));
+                        .filter(due -> due.plus(Schedule.GRACE).isBefore(now));
         String name = job.volume();
         BiFunction<State, String, BackupHealth> health =
                 (state, problem) ->

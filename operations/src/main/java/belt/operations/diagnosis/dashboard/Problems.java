@@ -4,6 +4,8 @@ import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
 import belt.core.Words;
+import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
 import belt.operations.diagnosis.doctor.Cause;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
@@ -16,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Concludes what is wrong from what a dashboard knows. Pure functions.
+/// The leader's problems, followed by what the dashboard observes itself: probe results, and failures that have not reached their
+/// threshold or that an older leader does not list. Pure functions.
 record Problems(Board board) {
     /// A failure of a service that is complete again is shown for so long: one that fails again and again is complete in between.
     private static final Duration RECENT = Duration.ofSeconds(30);
@@ -28,14 +31,34 @@ record Problems(Board board) {
         if (!board.outage().isEmpty()) {
             all.add(new Problem(true, "the managers do not answer", board.outage(), "belt doctor"));
         }
+        List<ClusterProblem> listed = board.overview().problems();
+        listed.forEach(each -> all.add(new Problem(true, each.message(), "", each.command())));
         managers(all);
         nodes(all);
         paths(all);
-        starting(all);
-        board.overview().services().forEach(each -> service(each, all));
+        Set<String> covered =
+                subjects(
+                        ProblemKind.SERVICE_BELOW_REPLICAS,
+                        ProblemKind.SERVICE_CRASH_LOOP,
+                        ProblemKind.UPDATE_PAUSED,
+                        ProblemKind.JOB_FAILED,
+                        ProblemKind.JOB_OVERDUE);
+        List<Service> others =
+                board.overview().services().stream()
+                        .filter(each -> !covered.contains(each.name()))
+                        .toList();
+        starting(others, all);
+        others.forEach(each -> service(each, all));
         return all.stream()
                 .sorted((one, other) -> Boolean.compare(other.severe(), one.severe()))
                 .toList();
+    }
+
+    private Set<String> subjects(ProblemKind... kinds) {
+        return board.overview().problems().stream()
+                .filter(each -> List.of(kinds).contains(each.kind()))
+                .map(ClusterProblem::subject)
+                .collect(Collectors.toSet());
     }
 
     private void managers(List<Problem> all) {
@@ -43,7 +66,7 @@ record Problems(Board board) {
                 board.overview().nodes().stream().filter(each -> each.standing() != null).toList();
         List<String> lost =
                 managers.stream().filter(each -> each.unreachable()).map(Node::name).toList();
-        if (!lost.isEmpty()) {
+        if (!subjects(ProblemKind.MANAGER_UNREACHABLE).containsAll(lost)) {
             int spare = (managers.size() - 1) / 2 - lost.size();
             String left =
                     spare > 0
@@ -61,8 +84,9 @@ record Problems(Board board) {
     /// One problem for all nodes with the same reason.
     private void nodes(List<Problem> all) {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
+        Set<String> covered = subjects(ProblemKind.NODE_DOWN);
         for (Node node : board.overview().nodes()) {
-            if (node.down()) {
+            if (node.down() && !covered.contains(node.name())) {
                 byReason.computeIfAbsent(node.message(), _ -> new ArrayList<>()).add(node.name());
             }
         }
@@ -139,9 +163,8 @@ record Problems(Board board) {
     }
 
     /// Services that lack tasks without an error: nothing to do but wait, so that all of them are one line.
-    private void starting(List<Problem> all) {
-        List<Service> starting =
-                board.overview().services().stream().filter(Problems::isStarting).toList();
+    private static void starting(List<Service> services, List<Problem> all) {
+        List<Service> starting = services.stream().filter(Problems::isStarting).toList();
         if (!starting.isEmpty()) {
             long running = starting.stream().mapToLong(Service::running).sum();
             long desired = starting.stream().mapToLong(Service::desired).sum();

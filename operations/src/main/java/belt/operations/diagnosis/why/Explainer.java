@@ -18,6 +18,7 @@ import belt.model.Role;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
+import belt.model.health.ClusterProblem;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.NodeIndex;
@@ -83,7 +84,22 @@ public final class Explainer {
                 .or(() -> client.services().find(name).map(this::counted).map(this::service))
                 .or(() -> found(() -> client.tasks().require(name)).map(this::task))
                 .or(() -> found(() -> client.nodes().require(name)).map(this::node))
+                .map(this::withProblems)
                 .orElseThrow(() -> unknown(name));
+    }
+
+    private Explanation withProblems(Explanation why) {
+        Stream<String> problems =
+                client.health().problems().stream()
+                        .filter(each -> each.owner().equals(why.name()))
+                        .map(ClusterProblem::message);
+        return new Explanation(
+                why.kind(),
+                why.name(),
+                why.state(),
+                Stream.concat(problems, why.reasons().stream()).distinct().toList(),
+                why.nodes(),
+                why.next());
     }
 
     private GroupReasons groups() {
@@ -130,7 +146,7 @@ public final class Explainer {
                                         task.status().at()))
                         .toList();
         return new Details(
-                explanation,
+                withProblems(explanation),
                 shown,
                 tasks.size()
                         - shown.size()

@@ -31,8 +31,10 @@ public record ClusterFile(
         Optional<String> project,
         ProxySettings proxy,
         PoolRequest pool,
-        GroupRules rules) {
+        GroupRules rules,
+        List<AlertEntry> alerts) {
     public ClusterFile {
+        alerts = List.copyOf(alerts);
         machines = List.copyOf(machines);
         services = List.copyOf(services);
         compose = List.copyOf(compose);
@@ -80,7 +82,8 @@ public record ClusterFile(
                 project,
                 proxy,
                 pool,
-                rules);
+                rules,
+                alerts);
     }
 
     /// All machine names, in the file's order.

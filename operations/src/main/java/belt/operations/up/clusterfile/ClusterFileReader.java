@@ -29,6 +29,7 @@ public final class ClusterFileReader {
                     ProxyKeys.KEY,
                     "project",
                     GroupKeys.KEY,
+                    AlertEntry.KEY,
                     PoolRequest.KEY,
                     PoolRequest.MASK_KEY);
     private static final List<String> MACHINE =
@@ -107,7 +108,8 @@ public final class ClusterFileReader {
                         project(label, top),
                         ProxyKeys.read(top.get(ProxyKeys.KEY)),
                         pool(top),
-                        GroupKeys.rules(root, top.get(GroupKeys.KEY), groups));
+                        GroupKeys.rules(root, top.get(GroupKeys.KEY), groups),
+                        AlertEntry.read(top.get(AlertEntry.KEY)));
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")

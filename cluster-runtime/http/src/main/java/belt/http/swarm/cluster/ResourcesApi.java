@@ -13,6 +13,7 @@ import belt.model.Meta;
 import belt.model.ResourceChange;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
+import belt.model.health.AlertReceiver;
 import belt.model.state.ResourceTypes;
 import belt.model.state.StackReleases;
 import belt.model.state.legacy.LegacyForms;
@@ -103,12 +104,12 @@ public final class ResourcesApi {
             ReleaseCheck.check(leading.store(), ClientRole.of(exchange, leading.store()), resource);
         }
         Bytes secret = bytes(body, "Secret");
-        boolean mountable = !type.access().mountedBy().isEmpty();
-        if (mountable != (secret.length() > 0)) {
+        boolean hasSecret = !type.access().mountedBy().isEmpty() || type.equals(AlertReceiver.KIND);
+        if (hasSecret != (secret.length() > 0)) {
             throw ApiError.badRequest(
                     type.name()
                             + " resources "
-                            + (mountable ? "need" : "cannot have")
+                            + (hasSecret ? "need" : "cannot have")
                             + " secret content");
         }
         checkSize(
@@ -123,7 +124,7 @@ public final class ResourcesApi {
                                 resource.name(),
                                 version,
                                 resource.payload(),
-                                mountable ? secret : null));
+                                hasSecret ? secret : null));
         exchange.empty(204);
     }
 

@@ -14,6 +14,8 @@ import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.TaskState;
+import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
 import belt.spec.json.Words;
 import belt.store.View;
 import java.util.HashMap;
@@ -48,7 +50,8 @@ public final class MetricsApi {
         if (local.raft() instanceof Json.Obj(var raft) && !raft.isEmpty()) {
             raft(text, raft);
         }
-        if (standing instanceof LocalNode.Standing.Leading(var store, _)) {
+        if (standing instanceof LocalNode.Standing.Leading(var store, var control)) {
+            problems(text, control.problems());
             store.read(view -> {
                 cluster(text, view);
                 return true;
@@ -167,5 +170,28 @@ public final class MetricsApi {
             case ServiceMode.Global _ -> "global";
             case ServiceMode.ReplicatedJob _, ServiceMode.GlobalJob _ -> "job";
         };
+    }
+
+    private static void problems(MetricsText text, List<ClusterProblem> problems) {
+        text.gauge("belt_problems", "Current problems by code; on the leader only.");
+        for (ProblemKind kind : ProblemKind.values()) {
+            if (kind != ProblemKind.OTHER) {
+                text.value(
+                        problems.stream().filter(each -> each.kind() == kind).count(),
+                        "code",
+                        kind.id());
+            }
+        }
+        text.gauge(
+                "belt_problem_start_timestamp_seconds",
+                "When a current problem started; on the leader only.");
+        ClusterProblem.summarize(problems)
+                .forEach(each ->
+                        text.value(
+                                each.since().getEpochSecond(),
+                                "code",
+                                each.kind().id(),
+                                "subject",
+                                each.subject()));
     }
 }

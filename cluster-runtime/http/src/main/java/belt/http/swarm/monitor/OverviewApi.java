@@ -16,13 +16,21 @@ import belt.model.Service;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
+import belt.model.VolumeClaim;
+import belt.model.backup.BackupStatus;
+import belt.model.backup.VolumeSnapshot;
+import belt.model.health.ClusterProblem;
+import belt.model.route.Route;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /belt/v1/overview`: what a dashboard shows of the cluster, in one document that is short enough to be requested
@@ -58,13 +66,22 @@ public final class OverviewApi {
             @Nullable Task trouble,
             String where) {}
 
-    private record Rows(List<NodeRow> nodes, List<ServiceRow> services) {}
+    private record RouteRow(Route route, String service) {}
+
+    private record VolumeRow(VolumeClaim claim, Optional<Instant> backedUp) {}
+
+    private record Rows(
+            List<NodeRow> nodes,
+            List<ServiceRow> services,
+            List<RouteRow> routes,
+            List<VolumeRow> volumes) {}
 
     private void overview(Exchange exchange, LocalNode.Standing.Leading leading)
             throws IOException {
         Rows rows = leading.store().read(view -> rows(view, leading.control()));
         Map<NodeId, Boolean> managers = leading.control().managers();
         NodeId leader = local.facts().id();
+        List<ClusterProblem> problems = leading.control().problems();
         exchange.longJson(
                 200,
                 json ->
@@ -78,6 +95,9 @@ public final class OverviewApi {
                                     rows.services(),
                                     (w, row) -> w.object(s -> service(s, row)));
                             o.array("Samples", trend.samples(), OverviewApi::sample);
+                            o.array("Routes", rows.routes(), OverviewApi::route);
+                            o.array("Volumes", rows.volumes(), OverviewApi::volume);
+                            ProblemsApi.write(o, problems);
                         }));
     }
 
@@ -104,7 +124,23 @@ public final class OverviewApi {
                             trouble,
                             where));
         }
-        return new Rows(nodes, services);
+        return new Rows(
+                nodes,
+                services,
+                view.services().stream()
+                        .flatMap(service ->
+                                Route.find(service.spec().labels()).stream()
+                                        .map(route -> new RouteRow(route, service.spec().name())))
+                        .sorted(Comparator.comparing(row -> row.route().place()))
+                        .toList(),
+                view.claims().stream()
+                        .map(claim ->
+                                new VolumeRow(
+                                        claim,
+                                        view.find(BackupStatus.KIND, claim.volume())
+                                                .map(BackupStatus::lastGood)
+                                                .map(VolumeSnapshot::time)))
+                        .toList());
     }
 
     /// How many tasks run with the present spec; counted only while an update continues.
@@ -188,6 +224,24 @@ public final class OverviewApi {
             o.numberIfAny("Down", sample.down());
             o.number("Running", sample.running());
             o.numberIfAny("Failed", sample.failed());
+        });
+    }
+
+    private static void route(JsonWriter out, RouteRow row) {
+        out.object(o -> {
+            o.text("URL", row.route().url());
+            o.text("Host", row.route().host());
+            o.text("Path", row.route().path());
+            o.text("Service", row.service());
+        });
+    }
+
+    private static void volume(JsonWriter out, VolumeRow row) {
+        out.object(o -> {
+            o.text("Name", row.claim().volume());
+            o.text("Node", row.claim().hostname());
+            o.flagIfTrue("Moving", row.claim().moving());
+            row.backedUp().ifPresent(time -> o.time("BackedUpAt", time));
         });
     }
 }

@@ -25,6 +25,7 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.health.ClusterProblem;
 import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
@@ -83,6 +84,12 @@ public interface ClusterControl {
 
     /// Resumes what a trial restore has suspended; has no effect on other clusters.
     void endTrial();
+
+    /// The cluster's current problems.
+    List<ClusterProblem> problems();
+
+    /// Sends a test alert, and returns each receiver's error by name; empty for a success.
+    Map<String, String> testAlerts();
 
     /// Replaces a node's spec.
     ///

@@ -1,0 +1,58 @@
+package belt.cli.command.alert;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Exit;
+import belt.cli.command.Spec;
+import belt.cli.output.View;
+import belt.cli.term.Tint;
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.model.TypedResource;
+import belt.model.health.AlertReceiver;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.StateProblem;
+import java.util.List;
+import java.util.Map;
+
+/// `belt alert test`.
+final class SendTestAlert implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.OBSERVE, "alert test", "Send a test alert to every webhook")
+                .example("belt alert test", "check that the leader can reach them")
+                .note(
+                        "Webhooks are set with the key alerts in belt.yaml. The heartbeat URL is requested too. Exit code 1 if a request fails.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        ClusterClient client = call.apis().manager().client();
+        List<String> names =
+                client.resources().list(AlertReceiver.KIND).stream()
+                        .map(TypedResource::name)
+                        .toList();
+        if (names.isEmpty()) {
+            throw new BeltException.NotFound(StateProblem.NO_MATCH, "the cluster has no webhooks")
+                    .withDetail("add one with the key alerts in belt.yaml")
+                    .withRemedy("belt up");
+        }
+        return Execution.of(call, names, name -> PlannedChange.create("alert", name, "send a test"))
+                .exit(() -> {
+                    Map<String, String> errors = client.health().testAlerts();
+                    call.out().list(view(), List.copyOf(errors.entrySet()));
+                    return !errors.isEmpty() && errors.values().stream().allMatch(String::isEmpty)
+                            ? Exit.DONE
+                            : Exit.FAILED;
+                });
+    }
+
+    private static View<Map.Entry<String, String>> view() {
+        return View.<Map.Entry<String, String>>of("webhook", Map.Entry::getKey)
+                .column("WEBHOOK", Map.Entry::getKey)
+                .column("RESULT", each -> each.getValue().isEmpty() ? "delivered" : each.getValue())
+                .tinted(each -> each.getValue().isEmpty() ? Tint.GOOD : Tint.BAD)
+                .data(each -> Map.of("name", each.getKey(), "error", each.getValue()));
+    }
+}

@@ -1,0 +1,130 @@
+package belt.agent.health;
+
+import belt.api.Message;
+import belt.api.SessionMessage;
+import belt.core.BeltException;
+import belt.model.health.NodeWarning;
+import belt.pki.CertificateRole;
+import belt.pki.NodeIdentity;
+import belt.pki.Pem;
+import belt.pki.tls.CurrentIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks the node twice a minute, and tells the leader when its warnings change.
+public final class WarningReporter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WarningReporter.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    private final Optional<ResourceProbe> resources;
+    private final CurrentIdentity identity;
+    private final Path tlsDir;
+    private final Predicate<Message> leader;
+    private final InstantSource clock;
+    private final Semaphore newSessions = new Semaphore(0);
+    private final Thread thread = Thread.ofVirtual().name("warnings").unstarted(this::run);
+
+    /// @param leader sends a message; false if there is no session
+    public WarningReporter(
+            Optional<ResourceProbe> resources,
+            CurrentIdentity identity,
+            Path tlsDir,
+            Predicate<Message> leader,
+            InstantSource clock) {
+        this.resources = resources;
+        this.identity = identity;
+        this.tlsDir = tlsDir;
+        this.leader = leader;
+        this.clock = clock;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /// Repeats the warnings in a new session. Does not block.
+    public void connected() {
+        newSessions.release();
+    }
+
+    private void run() {
+        List<NodeWarning> sent = List.of();
+        while (true) {
+            try {
+                boolean newSession = newSessions.tryAcquire(INTERVAL.toSeconds(), TimeUnit.SECONDS);
+                List<NodeWarning> current = identity.find().map(this::measure).orElse(List.of());
+                if ((!current.equals(sent) || (newSession && !current.isEmpty()))
+                        && leader.test(new SessionMessage.Warnings(current))) {
+                    sent = current;
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            } catch (RuntimeException e) { // outermost frame of this thread
+                LOG.warn("checking the node failed", e);
+            }
+        }
+    }
+
+    private List<NodeWarning> measure(NodeIdentity node) {
+        Instant now = clock.instant();
+        var warnings = new ArrayList<NodeWarning>();
+        resources.ifPresent(probe -> warnings.addAll(probe.disks()));
+        // Renewal is due by 60% of the lifetime.
+        if (now.plus(node.validity().dividedBy(4)).isAfter(node.notAfter())) {
+            warnings.add(
+                    new NodeWarning.Expiry(
+                            NodeWarning.Credential.NODE_CERTIFICATE, node.notAfter()));
+        }
+        expiries("server.pem").stream()
+                .findFirst()
+                .filter(this::isNear)
+                .ifPresent(at ->
+                        warnings.add(
+                                new NodeWarning.Expiry(
+                                        NodeWarning.Credential.API_CERTIFICATE, at)));
+        if (node.role() == CertificateRole.MANAGER) {
+            resources.ifPresent(probe -> warnings.addAll(probe.memory(now)));
+            expiries("ca.pem").stream()
+                    .max(Comparator.naturalOrder())
+                    .filter(this::isNear)
+                    .ifPresent(at ->
+                            warnings.add(
+                                    new NodeWarning.Expiry(
+                                            NodeWarning.Credential.OPERATOR_CA, at)));
+        }
+        return warnings;
+    }
+
+    private boolean isNear(Instant expiry) {
+        return clock.instant().plus(NodeWarning.EXPIRY_NOTICE).isAfter(expiry);
+    }
+
+    private List<Instant> expiries(String file) {
+        try {
+            return Pem.certificates(Files.readString(tlsDir.resolve(file))).stream()
+                    .map(each -> each.getNotAfter().toInstant())
+                    .toList();
+        } catch (IOException | BeltException _) {
+            return List.of(); // the node serves no TLS, or the file is being replaced
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

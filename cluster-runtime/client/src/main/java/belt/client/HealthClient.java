@@ -1,0 +1,46 @@
+package belt.client;
+
+import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
+import java.util.List;
+import java.util.Map;
+
+/// The leader's list of problems, and its alerts.
+public final class HealthClient {
+    private final ApiRequests api;
+
+    HealthClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// Empty if the leader is too old to keep a list.
+    public List<ClusterProblem> problems() {
+        return api.find("/belt/v1/problems").map(HealthClient::decode).orElse(List.of());
+    }
+
+    /// Fails if the leader is too old to keep a list.
+    public List<ClusterProblem> requireProblems() {
+        return decode(api.requireSupport(() -> api.getObject("/belt/v1/problems")));
+    }
+
+    /// Has the leader send a test alert.
+    ///
+    /// @return each receiver's error by name; empty for a success
+    public Map<String, String> testAlerts() {
+        return api.object(api.requireSupport(() -> api.post("/belt/v1/alerts/test")))
+                .textMap("Errors");
+    }
+
+    static List<ClusterProblem> decode(JsonObject document) {
+        return document.objects("Problems").stream()
+                .map(each ->
+                        new ClusterProblem(
+                                ProblemKind.parse(each.text("Kind")),
+                                each.text("Subject"),
+                                each.text("Owner"),
+                                each.text("Message"),
+                                each.text("Command"),
+                                ApiValues.time(each.text("Since"))))
+                .toList();
+    }
+}

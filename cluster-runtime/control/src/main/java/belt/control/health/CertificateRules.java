@@ -1,0 +1,131 @@
+package belt.control.health;
+
+import belt.model.Cluster;
+import belt.model.health.NodeWarning;
+import belt.model.health.ProblemKind;
+import belt.model.state.AcmeOrder;
+import belt.model.state.HostCertificate;
+import belt.pki.Pem;
+import belt.store.SystemState;
+import belt.store.View;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// The conditions of the certificates that the store knows.
+record CertificateRules(View view, Instant now, Consumer<Condition> found) {
+    static Condition expiring(
+            String subject, String owner, String description, Instant expiry, Instant now) {
+        return Condition.of(
+                        ProblemKind.CERTIFICATE_EXPIRING,
+                        subject,
+                        owner,
+                        description
+                                + (now.isBefore(expiry) ? " expires at " : " expired at ")
+                                + expiry.truncatedTo(ChronoUnit.SECONDS))
+                .after(Duration.ZERO);
+    }
+
+    void checkCluster(Cluster cluster) {
+        Instant root =
+                Pem.certificates(cluster.rootCertificate()).getFirst().getNotAfter().toInstant();
+        if (isNear(root)) {
+            found.accept(
+                    expiring("cluster CA", "", "the cluster CA", root, now)
+                            .withCommand("belt swarm ca --rotate"));
+        }
+        var operators = new HashMap<String, Instant>();
+        cluster.operators().stream()
+                .filter(each -> each.revoked() == null)
+                .forEach(each ->
+                        operators.merge(
+                                each.name(), each.expires(), (a, b) -> a.isAfter(b) ? a : b));
+        operators.forEach((name, expiry) -> {
+            if (isNear(expiry)) {
+                found.accept(
+                        expiring(
+                                        "operator " + name,
+                                        "",
+                                        "the certificate of operator " + name,
+                                        expiry,
+                                        now)
+                                .withCommand("belt operator ls"));
+            }
+        });
+    }
+
+    /// @param hosts the hosts with an HTTPS route, each with the name of a service that it leads to
+    void checkHosts(Map<String, String> hosts) {
+        if (hosts.isEmpty()) {
+            return;
+        }
+        var certificates = new HashMap<String, HostCertificate>();
+        SystemState.list(view, HostCertificate.KIND).stream()
+                .map(HostCertificate.KIND::decode)
+                .forEach(each ->
+                        certificates.merge(
+                                each.host(),
+                                each,
+                                (a, b) -> a.expiresAt().isAfter(b.expiresAt()) ? a : b));
+        var errors = new HashMap<String, String>();
+        SystemState.list(view, AcmeOrder.KIND).stream()
+                .map(AcmeOrder.KIND::decode)
+                .filter(order -> !order.problem().isEmpty())
+                .forEach(order -> errors.put(order.host(), ": " + order.problem()));
+        hosts.forEach((host, service) -> {
+            HostCertificate certificate = certificates.get(host);
+            if (certificate == null) {
+                found.accept(
+                        Condition.of(
+                                        ProblemKind.CERTIFICATE_MISSING,
+                                        host,
+                                        service,
+                                        host
+                                                + " has no certificate"
+                                                + errors.getOrDefault(host, ""))
+                                .after(
+                                        errors.containsKey(host)
+                                                ? Condition.NORMAL
+                                                : Condition.SLOW));
+            } else if (isNear(certificate.expiresAt())) {
+                if (certificate.source() instanceof HostCertificate.Supplied) {
+                    found.accept(
+                            expiring(
+                                    host,
+                                    service,
+                                    "your certificate for " + host,
+                                    certificate.expiresAt(),
+                                    now));
+                } else if (isRenewalOverdue(certificate)) {
+                    found.accept(
+                            expiring(
+                                            host,
+                                            service,
+                                            "the certificate for "
+                                                    + host
+                                                    + " has not been renewed and",
+                                            certificate.expiresAt(),
+                                            now)
+                                    .after(Condition.NORMAL));
+                }
+            }
+        });
+    }
+
+    /// A short-lived certificate is always near its expiry.
+    private boolean isRenewalOverdue(HostCertificate certificate) {
+        return now.isAfter(
+                certificate
+                        .renewAt()
+                        .plus(
+                                Duration.between(certificate.renewAt(), certificate.expiresAt())
+                                        .dividedBy(20)));
+    }
+
+    private boolean isNear(Instant expiry) {
+        return now.plus(NodeWarning.EXPIRY_NOTICE).isAfter(expiry);
+    }
+}

@@ -1,0 +1,200 @@
+package belt.control.health;
+
+import belt.control.alert.Notifier;
+import belt.model.ClusterRestore;
+import belt.model.Membership;
+import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.Service;
+import belt.model.health.ClusterProblem;
+import belt.model.health.NodeWarning;
+import belt.model.health.ProblemKind;
+import belt.model.route.Route;
+import belt.model.state.GroupPolicy;
+import belt.store.Change;
+import belt.store.Store;
+import belt.store.View;
+import belt.store.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the leader's list of problems and passes it to the {@link Notifier}. An evaluation takes time in proportion to the number of
+/// services and nodes, not tasks. The monitor of this object guards the index and the tracker. One instance per term.
+public final class HealthMonitor implements AutoCloseable {
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+
+    /// Writes to the store wait while a batch is processed.
+    private static final int BATCH = 1_000;
+
+    private final Store store;
+    private final Supplier<Map<NodeId, Boolean>> managers;
+    private final Notifier notifier;
+    private final InstantSource clock;
+    private final TaskIndex tasks = new TaskIndex();
+    private final ProblemTracker tracker = new ProblemTracker();
+    private final Map<NodeId, List<NodeWarning>> warnings = new ConcurrentHashMap<>();
+    private final Watch watch;
+
+    /// @param managers the members of the Raft group, each with whether it is reachable
+    public HealthMonitor(
+            Store store,
+            Supplier<Map<NodeId, Boolean>> managers,
+            Notifier notifier,
+            InstantSource clock) {
+        this.store = store;
+        this.managers = managers;
+        this.notifier = notifier;
+        this.clock = clock;
+        this.watch =
+                store.watch(
+                        tasks::load,
+                        Change.OfTask.class,
+                        Change.OfNode.class,
+                        Change.OfService.class);
+        notifier.announced().forEach(problem -> tracker.inherit(problem, clock.instant()));
+    }
+
+    public void start() {
+        Thread.ofVirtual().name("health").start(this::run);
+    }
+
+    private void run() {
+        long due = System.nanoTime() + INTERVAL.toNanos();
+        while (true) {
+            try {
+                List<Change> changes = watch.next(Duration.ofNanos(due - System.nanoTime()));
+                if (changes == null) {
+                    return;
+                }
+                observe(changes);
+                if (System.nanoTime() - due >= 0) {
+                    due = System.nanoTime() + INTERVAL.toNanos();
+                    tick();
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            } catch (RuntimeException e) { // outermost frame of this thread
+                LOG.error("checking for problems failed", e);
+            }
+        }
+    }
+
+    private synchronized void observe(List<Change> changes) {
+        for (int from = 0; from < changes.size(); from += BATCH) {
+            List<Change> batch = changes.subList(from, Math.min(changes.size(), from + BATCH));
+            store.read(view -> {
+                batch.forEach(change -> tasks.observe(view, change));
+                return true;
+            });
+        }
+    }
+
+    /// Evaluates once and starts the requests that are due. Tests call it instead of {@link #start}.
+    synchronized void tick() {
+        List<Change> changes = watch.poll();
+        if (changes != null) {
+            observe(changes);
+            problems();
+            notifier.update(ClusterProblem.summarize(tracker.alerts()), clock.instant());
+        }
+    }
+
+    /// Replaces the warnings of a node. Does not block.
+    public void reported(NodeId node, List<NodeWarning> current) {
+        if (current.isEmpty()) {
+            warnings.remove(node);
+        } else {
+            warnings.put(node, current);
+        }
+    }
+
+    /// The problems at this moment.
+    public synchronized List<ClusterProblem> problems() {
+        Instant now = clock.instant();
+        Map<NodeId, Boolean> reachable = managers.get();
+        var found = new ArrayList<Condition>();
+        store.read(view -> {
+            checkNodes(view, reachable, now, found::add);
+            checkServices(view, now, found::add);
+            return true;
+        });
+        notifier.errors()
+                .forEach((name, error) ->
+                        found.add(
+                                Condition.of(
+                                                ProblemKind.WEBHOOK_FAILING,
+                                                name,
+                                                "",
+                                                "requests to webhook "
+                                                        + name
+                                                        + " are failing: "
+                                                        + error)
+                                        .withCommand("belt alert test")
+                                        .after(Condition.SLOW)));
+        return tracker.update(found, now);
+    }
+
+    private void checkNodes(
+            View view, Map<NodeId, Boolean> reachable, Instant now, Consumer<Condition> found) {
+        warnings.keySet().removeIf(id -> view.node(id).isEmpty());
+        var rules = new NodeRules(view, now, found);
+        for (Node node : view.nodes()) {
+            if (node.membership() == Membership.ACCEPTED) {
+                rules.check(
+                        node,
+                        reachable.getOrDefault(node.id(), true),
+                        warnings.getOrDefault(node.id(), List.of()));
+            }
+        }
+        if (view.restore().filter(ClusterRestore::trial).isEmpty()) {
+            view.find(GroupPolicy.KIND, GroupPolicy.NAME).ifPresent(rules::checkAutoscaler);
+        }
+    }
+
+    private void checkServices(View view, Instant now, Consumer<Condition> found) {
+        tasks.refresh(view);
+        var services = new ServiceRules(view, tasks, now, found);
+        Optional<Duration> proxyOutage = services.findProxyOutage();
+        var jobs = new JobRules(view, tasks, now, found);
+        var httpsHosts = new HashMap<String, String>();
+        ClusterRestore restore = view.restore().orElse(null);
+        for (Service service : view.services()) {
+            if (restore != null
+                    && (restore.suspendsTasks(service) || restore.suspendsSchedule(service))) {
+                continue;
+            }
+            if (service.spec().job()) {
+                jobs.check(service);
+                continue;
+            }
+            services.check(service);
+            for (Route route : Route.find(service.spec().labels())) {
+                services.checkRoute(service, route, proxyOutage);
+                if (route.https()) {
+                    httpsHosts.putIfAbsent(route.host(), service.spec().name());
+                }
+            }
+        }
+        var certificates = new CertificateRules(view, now, found);
+        certificates.checkHosts(httpsHosts);
+        Optional.ofNullable(view.cluster()).ifPresent(certificates::checkCluster);
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}

@@ -1,0 +1,148 @@
+package belt.control.health;
+
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupSettings;
+import belt.model.backup.BackupStatus;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.VolumeSnapshot;
+import belt.model.health.ProblemKind;
+import belt.model.schedule.Schedule;
+import belt.store.View;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The conditions of jobs, including volume backups.
+record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> found) {
+    void check(Service job) {
+        // The command that starts such a job reports its result.
+        if (job.spec().labels().containsKey(ServiceSpec.ONE_OFF_LABEL)
+                || RepositoryRequest.find(job.spec()).isPresent()) {
+            return;
+        }
+        BackupSettings.find(job.spec())
+                .ifPresentOrElse(settings -> checkBackup(job, settings), () -> checkJob(job));
+    }
+
+    private void checkJob(Service job) {
+        String name = job.spec().name();
+        findFailure(job)
+                .ifPresent(failure ->
+                        found.accept(
+                                Condition.of(
+                                                ProblemKind.JOB_FAILED,
+                                                name,
+                                                name,
+                                                "job " + name + " failed: " + failure.error())
+                                        .after(Condition.BRIEF)));
+        // A run may take until the next one is due.
+        findBlocked(job)
+                .or(() ->
+                        job.spec()
+                                .schedule()
+                                .filter(_ ->
+                                        tasks.counts(view, job).live() > 0
+                                                && findFailure(job).isEmpty())
+                                .flatMap(schedule ->
+                                        Optional.of(
+                                                        schedule.after(
+                                                                tasks.history(job)
+                                                                        .completedAt()
+                                                                        .orElse(
+                                                                                job.meta()
+                                                                                        .createdAt())))
+                                                .filter(due -> isLate(schedule.after(due)))
+                                                .map(JobRules::missed)))
+                .ifPresent(reason ->
+                        found.accept(
+                                Condition.of(
+                                        ProblemKind.JOB_OVERDUE,
+                                        name,
+                                        name,
+                                        "job " + name + reason)));
+    }
+
+    private void checkBackup(Service job, BackupSettings settings) {
+        String volume = settings.volume();
+        String name = job.spec().name();
+        if (view.claim(volume).isEmpty()) {
+            return; // no task has created the volume yet
+        }
+        BackupStatus status =
+                view.find(BackupStatus.KIND, volume)
+                        .filter(each -> each.repository().equals(settings.repository()))
+                        .orElse(BackupStatus.initial(settings.repository()));
+        // Older nodes store no status.
+        Instant lastGood =
+                Optional.ofNullable(status.lastGood())
+                        .map(VolumeSnapshot::time)
+                        .or(tasks.history(job)::completedAt)
+                        .orElse(job.meta().createdAt());
+        Optional<String> failure =
+                Optional.ofNullable(status.check())
+                        .filter(BackupEvent.Checked::damaged)
+                        .map(_ -> "the backup repository of " + volume + " is damaged")
+                        .or(() ->
+                                Optional.ofNullable(status.failure())
+                                        .map(BackupEvent.Failed::error)
+                                        .or(() ->
+                                                findFailure(job)
+                                                        .filter(each ->
+                                                                each.last()
+                                                                        .status()
+                                                                        .at()
+                                                                        .isAfter(lastGood))
+                                                        .map(TaskHistory.Failures::error))
+                                        .map(error ->
+                                                "the last backup of "
+                                                        + volume
+                                                        + " failed: "
+                                                        + error));
+        if (failure.isPresent()) {
+            found.accept(
+                    Condition.of(ProblemKind.BACKUP_FAILED, volume, name, failure.get())
+                            .after(Duration.ZERO));
+        }
+        findBlocked(job)
+                .or(() ->
+                        job.spec()
+                                .schedule()
+                                .map(schedule -> schedule.after(lastGood))
+                                .filter(this::isLate)
+                                .map(JobRules::missed))
+                .ifPresent(reason ->
+                        found.accept(
+                                Condition.of(
+                                        ProblemKind.BACKUP_OVERDUE,
+                                        volume,
+                                        name,
+                                        "the backup of " + volume + reason)));
+    }
+
+    /// A failure counts once it is final, or when the retries fail too.
+    private Optional<TaskHistory.Failures> findFailure(Service job) {
+        boolean ended = tasks.counts(view, job).live() == 0;
+        return tasks.history(job).failures().stream()
+                .filter(each ->
+                        ended || each.persist() || each.last().jobIteration() < job.jobIteration())
+                .findFirst();
+    }
+
+    private Optional<String> findBlocked(Service job) {
+        TaskIndex.Counts counts = tasks.counts(view, job);
+        return counts.pending() > 0 && counts.pending() == counts.live()
+                ? Optional.of(" cannot start: " + tasks.history(job).pendingReason())
+                : Optional.empty();
+    }
+
+    private boolean isLate(Instant due) {
+        return due.plus(Schedule.GRACE).isBefore(now);
+    }
+
+    private static String missed(Instant due) {
+        return " was due at " + due + " and has not succeeded";
+    }
+}

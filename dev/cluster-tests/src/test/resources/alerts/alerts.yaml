@@ -1,0 +1,8 @@
+alerts:
+  webhooks:
+    hanging:
+      url: ${HANGING}
+      format: slack
+    ops:
+      url: ${OPS}
+  heartbeat: ${HEARTBEAT}

@@ -1,0 +1,20 @@
+#!/bin/bash
+# Causes the problems that AlertsIT expects, and prints when.
+set -euo pipefail
+caused() { echo "$(date -u +%T) caused: $1"; }
+
+openssl req -x509 -newkey rsa:2048 -nodes -days 20 -subj /CN=own.test -addext subjectAltName=DNS:own.test -out own.crt -keyout own.key
+belt operator create ci --role deploy --days 20 >&2
+belt stack deploy -y --detach --resolve-image never -c stack.yaml app >&2
+caused 'certificates, crash loop, failed job'
+belt ssh m2 -- 'mount -t tmpfs -o size=1m tmpfs /var/lib/docker/volumes && fallocate -l 1M /var/lib/docker/volumes/ballast'
+caused 'full disk'
+belt ssh m3 -- "$(cat fill-memory.sh)"
+caused 'full memory'
+belt service update -y --detach --entrypoint /missing app_updated >&2
+caused 'failed update'
+# shellcheck disable=SC2016
+belt ssh m2 -- 'kill -STOP "$(cat /var/run/docker.pid)"'
+caused 'hanging engine'
+belt machine kill w1 >&2
+caused 'node down, with the proxy, a service, a job and a backup'
