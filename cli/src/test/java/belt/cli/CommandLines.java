@@ -147,6 +147,7 @@ final class CommandLines {
                     alert test
                     monitor push http://192.0.2.9:8086/write?db=telegraf
                     operator create ada --role read
+                    operator renew bob
                     operator revoke bob
                     volume rm spare
                     create 512mb --bare web9

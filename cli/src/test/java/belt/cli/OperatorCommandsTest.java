@@ -3,9 +3,19 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
+import belt.client.OperatorSummary;
+import belt.pki.Operator;
+import belt.pki.OperatorCa;
+import belt.pki.OperatorRole;
+import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +40,15 @@ class OperatorCommandsTest {
     }
 
     private BeltRun operator(String name, String role) {
-        owner.belt(0, "operator", "create", name, "--role", role);
-        Path given = Path.of(owner.out.strip());
-        assertThat(given).isEqualTo(folder.resolve(".belt/demo/operators").resolve(name));
+        BeltRun run = createdBy(owner, name, role);
+        assertThat(Path.of(owner.out.strip()))
+                .isEqualTo(folder.resolve(".belt/demo/operators").resolve(name));
+        return run;
+    }
+
+    private BeltRun createdBy(BeltRun creator, String name, String role) {
+        creator.belt(0, "operator", "create", name, "--role", role);
+        Path given = Path.of(creator.out.strip());
         var run = new BeltRun(given);
         run.env.put("BELT_API_PORT", Integer.toString(served.port()));
         return run;
@@ -124,5 +140,124 @@ class OperatorCommandsTest {
 
         assertThat(ci.err).contains("needs the role admin", "have host access: home_vpn");
         assertThat(served.nodes().api().services().list()).isEmpty();
+    }
+
+    @Test
+    void revokingAnAdminCoversTheOperatorsBelowHer() {
+        BeltRun ada = operator("ada", "admin");
+        BeltRun other = operator("other", "read");
+        BeltRun bob = createdBy(ada, "bob", "admin");
+        BeltRun eve = createdBy(bob, "eve", "read");
+        BeltRun ci = createdBy(ada, "ci", "deploy");
+        owner.belt(0, "operator", "ls");
+        assertThat(owner.out).containsPattern("bob.*valid\tada").containsPattern("eve.*valid\tbob");
+
+        owner.belt(0, "operator", "revoke", "ada", "--keep", "ci");
+        assertThat(owner.err)
+                .contains("bob, eve", "ci stays valid", "ada received the cluster's keys");
+        List.of(ada, bob, eve).forEach(each -> each.belt(4, "node", "ls"));
+        ci.belt(0, "node", "ls");
+
+        owner.belt(0, "operator", "revoke", "ada");
+        ci.belt(4, "node", "ls");
+        other.belt(0, "history");
+        assertThat(other.out)
+                .contains("ada\toperator bob created", "operator eve revoked")
+                .containsOnlyOnce("cluster keys lent to ada");
+    }
+
+    @Test
+    void anAdminWhoRevokesHisCreatorKeepsHisAccess() {
+        BeltRun bob = createdBy(operator("ada", "admin"), "bob", "admin");
+        bob.belt(0, "operator", "revoke", "ada");
+        assertThat(bob.err).contains("bob stays valid");
+        bob.belt(0, "node", "ls");
+    }
+
+    @Test
+    void renewalKeepsTheRoleAndTheLifetime() {
+        owner.belt(0, "operator", "create", "ci", "--role", "deploy", "--days", "10");
+        owner.belt(0, "operator", "renew", "ci", "--plan");
+        assertThat(owner.out).contains("deploy, 10 days");
+        owner.belt(0, "operator", "renew", "ci", "--days", "90");
+        var expiries =
+                served.nodes()
+                        .store()
+                        .read(view -> Objects.requireNonNull(view.cluster()).operatorExpiries());
+        assertThat(expiries)
+                .singleElement()
+                .matches(each -> Duration.between(each.made(), each.expires()).toDays() > 80);
+        owner.belt(0, "operator", "revoke", "ci");
+        owner.belt(5, "operator", "renew", "ci");
+    }
+
+    @Test
+    void backupsAreInTheHistoryAndUndoSkipsThem() {
+        owner.belt(0, "service", "create", "--name", "web", "--detach", "hello");
+        served.nodes().api().cluster().backup();
+        served.nodes().api().cluster().backup();
+        owner.belt(0, "history");
+        assertThat(owner.out).containsOnlyOnce("cluster backup downloaded");
+        owner.belt(0, "undo", "--plan");
+        assertThat(owner.out).contains("service web");
+    }
+
+    @Test
+    void theMonitorsCertificateIsReplacedWhenItIsUnlistedOrAnAdminIsRevoked() throws Exception {
+        PlanWorld.copy(
+                Path.of("../examples/monitor"),
+                Files.createDirectories(folder.resolve("examples/monitor")));
+        Path stored =
+                Files.createDirectories(folder.resolve(".belt/demo/monitor")).resolve("cert.pem");
+        Files.writeString(
+                stored,
+                served.nodes()
+                        .operatorCa()
+                        .client(
+                                OperatorCa.newKeyPair().getPublic(),
+                                new Operator("monitor", OperatorRole.READ))
+                        .pem());
+        owner.belt(0, "monitor", "up", "-d", "--port", "3100", "node1");
+        operator("ada", "admin");
+
+        owner.belt(0, "operator", "revoke", "ada");
+
+        Instant later = Instant.now().plus(Duration.ofDays(3650));
+        assertThat(served.nodes().api().operators().list())
+                .filteredOn(OperatorSummary::isMonitor)
+                .extracting(each -> each.role() + " " + each.state(later))
+                .containsExactly("read revoked", "metrics revoked", "metrics valid");
+        owner.belt(0, "monitor", "up", "--port", "3100", "--plan", "--exit-code", "node1");
+        owner.belt(0, "operator", "revoke", "ada");
+        assertThat(owner.out).contains("nothing to do");
+        owner.belt(0, "monitor", "down");
+        assertThat(served.nodes().api().operators().list())
+                .allMatch(each -> each.revoked() != null);
+    }
+
+    @Test
+    void anotherAdminsEndpointGetsNoTokenUntilItIsAccepted() throws Exception {
+        try (var own = FakeDigitalOcean.start(InstantSource.system());
+                var foreign = FakeDigitalOcean.start(InstantSource.system())) {
+            owner.env.put("DIGITALOCEAN_API_URL", own.endpoint().toString());
+            owner.env.put("DIGITALOCEAN_ACCESS_TOKEN", FakeDigitalOcean.TOKEN);
+            operator("ada", "admin")
+                    .belt(
+                            0,
+                            "cluster",
+                            "update",
+                            "--driver",
+                            "digitalocean",
+                            "api-url=" + foreign.endpoint());
+
+            owner.run("ls", "--refresh");
+            
+            owner.belt(10, "create", "s-1vcpu-1gb", "web", "--bare", "--plan");
+            assertThat(owner.err).contains("digitalocean.api-url=" + foreign.endpoint()); assertThat(foreign.calls()).isEmpty();
+
+            owner.belt(0, "cluster", "update", "--accept-shared", "-y");
+            owner.belt(0, "create", "s-1vcpu-1gb", "web", "--bare", "--plan");
+            assertThat(foreign.calls()).isNotEmpty();
+        }
     }
 }

@@ -91,6 +91,19 @@ final class PlanWorld implements AutoCloseable {
         run.env.put("TOKEN", FakeDigitalOcean.TOKEN);
         write(folder, ".belt/demo/fake/lost", "active 127.99.0.9 512mb  b1 ");
         write(folder, ".belt/demo/journal.jsonl", JOURNAL);
+        writeInputs(folder);
+        var keys = new ClusterKeys(Workspace.find(folder).require("demo"), InstantSource.system());
+        run.env.put("BELT_BACKUP_PASSPHRASE", "env:PHRASE");
+        run.env.put("PHRASE", "correct horse");
+
+        var world = new PlanWorld(folder, ocean, CannedApi.certify(keys.operatorCa()), run.env);
+        world.run.belt(0, "node", "ls"); // creates the operator's certificate
+        copy(folder, Files.createDirectory(world.kept));
+        return world;
+    }
+
+    /// The files that {@link CommandLines} names.
+    static void writeInputs(Path folder) throws IOException {
         write(
                 folder,
                 "demo.yaml",
@@ -132,14 +145,7 @@ final class PlanWorld implements AutoCloseable {
         for (String example : List.of("examples/monitor", "examples/monitor-influxdb")) {
             copy(Path.of("..", example), Files.createDirectories(folder.resolve(example)));
         }
-        var keys = new ClusterKeys(Workspace.find(folder).require("demo"), InstantSource.system());
-        run.env.put("BELT_BACKUP_PASSPHRASE", "env:PHRASE");
-        run.env.put("PHRASE", "correct horse");
         Files.copy(BACKUP, folder.resolve("saved.backup"));
-        var world = new PlanWorld(folder, ocean, CannedApi.certify(keys.operatorCa()), run.env);
-        world.run.belt(0, "node", "ls"); // creates the operator's certificate
-        copy(folder, Files.createDirectory(world.kept));
-        return world;
     }
 
     private void serve() throws IOException {
@@ -182,7 +188,7 @@ final class PlanWorld implements AutoCloseable {
     }
 
     /// Copies what is missing.
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         try (var all = Files.walk(from)) {
             for (Path path : all.toList()) {
                 Path copy = to.resolve(from.relativize(path));

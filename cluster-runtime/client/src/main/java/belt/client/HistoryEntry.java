@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.AccessEvent;
 import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.FileKind;
@@ -96,6 +97,10 @@ public record HistoryEntry(
         return entry.has(member) ? new Edit.Labels(entry.textMap(member, "Labels")) : null;
     }
 
+    public Optional<AccessEvent> accessEvent() {
+        return AccessEvent.find(kind);
+    }
+
     public boolean isCreation() {
         return !document.has("Before") && document.has("After");
     }
@@ -140,7 +145,9 @@ public record HistoryEntry(
 
     /// `create`, `update`, `remove`.
     public String action() {
-        return isCreation() ? "create" : isRemoval() ? "remove" : "update";
+        return isCreation() || accessEvent().isPresent()
+                ? "create"
+                : isRemoval() ? "remove" : "update";
     }
 
     /// The deployment or rollback that this change is part of.

@@ -140,6 +140,11 @@ public record NodeSummary(
         return description.knowsVolumes();
     }
 
+    /// Whether the node accepts the role `metrics`, which came in the same release as volume identities.
+    public boolean knowsMetricsRole() {
+        return knowsVolumes();
+    }
+
     /// This manager, known to be unreachable although the leader has not noticed yet.
     public NodeSummary asUnreachable() {
         return new NodeSummary(

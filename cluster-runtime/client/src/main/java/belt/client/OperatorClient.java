@@ -24,6 +24,7 @@ public final class OperatorClient {
                 JsonObject.empty()
                         .put(operator.name(), "Name")
                         .put(operator.role(), "Role")
+                        .put(operator.creatorSerial(), "CreatorSerial")
                         .put(operator.made().toString(), "Made")
                         .put(operator.expires().toString(), "Expires"));
     }

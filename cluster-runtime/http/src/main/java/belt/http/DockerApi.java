@@ -83,8 +83,8 @@ public final class DockerApi {
 
     private Router routes() {
         return new Router(SwarmRoutes.OURS, rights, this::passOn)
-                .on(Permission.READ, "GET", "/_ping", (exchange, _) -> ping(exchange))
-                .on(Permission.READ, "HEAD", "/_ping", (exchange, _) -> ping(exchange))
+                .on(Permission.METRICS, "GET", "/_ping", (exchange, _) -> ping(exchange))
+                .on(Permission.METRICS, "HEAD", "/_ping", (exchange, _) -> ping(exchange))
                 .on(Permission.READ, "GET", "/version", (exchange, _) -> version(exchange));
     }
 

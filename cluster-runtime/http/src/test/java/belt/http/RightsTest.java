@@ -156,7 +156,8 @@ class RightsTest {
 
     @Test
     void aRoleIsRefusedWhatItDoesNotInclude() throws Exception {
-        for (OperatorRole role : List.of(OperatorRole.READ, OperatorRole.DEPLOY)) {
+        for (OperatorRole role :
+                List.of(OperatorRole.METRICS, OperatorRole.READ, OperatorRole.DEPLOY)) {
             Permission granted = Permission.valueOf(role.name());
             int refused = 0;
             try (TlsCaller ada = connect(operator(role))) {
@@ -194,6 +195,15 @@ class RightsTest {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 .noneMatch(route -> route.needed() == Permission.READ);
+    }
+
+    @Test
+    void theMetricsRoleHasOnlyWhatPrometheusNeeds() {
+        assertThat(api.routes())
+                .filteredOn(route -> route.needed() == Permission.METRICS)
+                .extracting(route -> route.method() + " " + route.pattern())
+                .containsExactlyInAnyOrder(
+                        "GET /_ping", "HEAD /_ping", "GET /nodes", "GET /metrics");
     }
 
     @Test

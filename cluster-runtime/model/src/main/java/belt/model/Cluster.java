@@ -3,6 +3,7 @@ package belt.model;
 import belt.core.Secret;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +130,19 @@ public record Cluster(
     public boolean isRevoked(String serial) {
         return operators.stream()
                 .anyMatch(each -> each.revoked() != null && each.serial().equals(serial));
+    }
+
+    /// For each operator, the unrevoked certificate that expires last, even if it has expired. Sorted by name.
+    public List<OperatorCertificate> operatorExpiries() {
+        var latest = new TreeMap<String, OperatorCertificate>();
+        operators.stream()
+                .filter(each -> each.revoked() == null)
+                .forEach(each ->
+                        latest.merge(
+                                each.name(),
+                                each,
+                                (a, b) -> a.expires().isAfter(b.expires()) ? a : b));
+        return List.copyOf(latest.values());
     }
 
     /// The serial numbers of the revoked certificates.

@@ -29,7 +29,7 @@ public sealed interface Edit {
 
     record OfCluster(ClusterSpec before, ClusterSpec after) implements Edit {}
 
-    /// A change whose specs were too large to be kept.
+    /// A change whose specs were too large to be kept, or an {@link AccessEvent}.
     ///
     /// @param kind `service`, `network`, …
     record OfLarge(String kind, String name) implements Edit {}

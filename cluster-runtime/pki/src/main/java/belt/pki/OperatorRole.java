@@ -10,7 +10,9 @@ public enum OperatorRole {
     /// Changing what runs in the cluster, and reading.
     DEPLOY("belt-deploy"),
     /// Reading only.
-    READ("belt-read");
+    READ("belt-read"),
+    /// Reading metrics and the list of nodes.
+    METRICS("belt-metrics");
 
     private final String organizationalUnit;
 
@@ -18,12 +20,12 @@ public enum OperatorRole {
         this.organizationalUnit = organizationalUnit;
     }
 
-    /// The `OU` value: `belt-admin`, `belt-deploy` or `belt-read`.
+    /// The `OU` value, such as `belt-admin`.
     public String organizationalUnit() {
         return organizationalUnit;
     }
 
-    /// The role's name: `admin`, `deploy`, `read`.
+    /// The role's name: `admin`, `deploy`, `read`, `metrics`.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

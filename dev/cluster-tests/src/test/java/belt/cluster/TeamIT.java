@@ -76,15 +76,25 @@ class TeamIT {
             assertThat(sh.ok("cd heir; belt --strict-host-keys ssh node2 -- hostname"))
                     .isEqualTo("node2");
 
+            sh.ok("cd ada; belt operator create bob --role admin");
+            String bobKey = "ada/.belt/team/operators/bob/.belt/team/id_ed25519";
+            sh.ok(ssh(bobKey, addresses.getFirst()));
+            assertThat(sh.ok("cd heir; belt operator ls")).containsPattern("bob.*valid.*ada");
             sh.ok("cd heir; belt stop -y node2");
             assertThat(sh.fails(9, "cd heir; belt operator revoke ada"))
-                    .contains("node2", "stopped");
+                    .contains("node2", "stopped", "bob", "ada received the cluster's keys");
             sh.ok("cd heir; belt start node2");
             for (String address : addresses.subList(0, 2)) {
                 assertThat(sh.fails(255, ssh("ada/.belt/team/id_ed25519", address)))
                         .contains("Permission denied");
+                assertThat(sh.fails(255, ssh(bobKey, address))).contains("Permission denied");
                 sh.ok(ssh("heir/.belt/team/id_ed25519", address));
             }
+            assertThat(sh.ok("cd heir; belt history"))
+                    .contains(
+                            "operator bob created",
+                            "operator bob revoked",
+                            "cluster keys lent to ada");
             assertThat(sh.fails(4, "cd ada; belt create 1gb node3")).contains("was revoked");
             assertThat(sh.ok("cd heir; belt operator revoke ada 2>&1")).contains("nothing to do");
         } finally {

@@ -76,6 +76,7 @@ final class ControllerService {
         ProviderType type = providers.type(group.machines().provider());
         var options = new HashMap<>(providers.options(type.name()));
         options.putAll(group.machines().options());
+        providers.requireAccepted(type.name(), options);
         Credentials found =
                 new CredentialFinder(environment)
                         .find(

@@ -229,7 +229,7 @@ public final class UpWiring {
     public GroupController groupController() {
         InstantSource clock = context.environment().clock();
         var board = new StatusBoard(access.apis(), clock, context.out(), context.access());
-        var offers = new Offers(workspace.providers(), groupOrders(), clock, board);
+        var offers = new Offers(groupOrders(), clock, board);
         return new GroupController(
                 context.cluster().folder(),
                 access.folderRefresh(),

@@ -49,7 +49,7 @@ public record ProviderOption(
     }
 
     /// Whether a word names this option: the key, docker-machine's flag, or either with underscores.
-    boolean isNamed(String written) {
+    public boolean isNamed(String written) {
         String word = written.replace('_', '-');
         boolean prefix = key.endsWith(".*") && word.startsWith(key.substring(0, key.length() - 1));
         return word.equals(key) || prefix || !flag.isEmpty() && word.equals(flag);

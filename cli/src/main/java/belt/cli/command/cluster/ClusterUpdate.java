@@ -6,8 +6,12 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ProviderSetting;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.cluster.SharedSettings;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
@@ -23,6 +27,10 @@ final class ClusterUpdate implements Command {
     private final Opt<List<String>> define =
             Opt.list("--define", "KEY=VALUE").help("the same as KEY=VALUE alone");
 
+    private final Opt<Boolean> acceptShared =
+            Opt.flag("--accept-shared")
+                    .help("review and accept provider settings from other operators");
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -30,7 +38,7 @@ final class ClusterUpdate implements Command {
                         "cluster update",
                         "Change the configuration of the cluster in use")
                 .arguments("[KEY=VALUE…]")
-                .options(driver, define)
+                .options(driver, define, acceptShared)
                 .example("belt cluster update region=sgp1", "sets an option")
                 .example("belt cluster update region=", "removes it")
                 .note("It concerns machines made from now on; those that exist stay as they are.");
@@ -39,6 +47,9 @@ final class ClusterUpdate implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
+        if (call.has(acceptShared)) {
+            return accept(call, new SharedSettings(cluster));
+        }
         ClusterConfig old = cluster.config();
         ProviderType type =
                 Providers.require(call.find(driver).orElse(old.driver()), call.io().environment());
@@ -56,6 +67,30 @@ final class ClusterUpdate implements Command {
                 .showing(call.out()::plan)
                 .locking(ClusterContext.of(call.invocation(), cluster), "cluster update")
                 .run(() -> cluster.save(changed));
+    }
+
+    private int accept(Call call, SharedSettings shared) throws InterruptedException {
+        if (!call.arguments().isEmpty()
+                || !call.get(define).isEmpty()
+                || call.find(driver).isPresent()) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "--accept-shared cannot be combined with other changes");
+        }
+        List<ProviderSetting> pending = shared.pending();
+        call.out().expectResults();
+        if (pending.isEmpty()) {
+            call.out().say("nothing to do");
+            return Exit.DONE;
+        }
+        return Execution.of(
+                        call,
+                        pending.stream()
+                                .map(each -> PlannedChange.update("setting", each.text(), "accept"))
+                                .toList())
+                .showing(call.out()::plan)
+                .asking("Use these settings with your credentials?")
+                .run(() -> shared.accept(pending));
     }
 
     private static List<PlannedChange> diff(ClusterConfig old, ClusterConfig changed) {

@@ -46,7 +46,7 @@ final class HistoryLs implements Command {
                 .example("belt history -o json", "with the specs before and after")
                 .note(
                         "The managers keep 200 changes of services, nodes, networks, secrets, configs and of the cluster's own"
-                                + " settings, whichever client made them.")
+                                + " settings, whichever client made them. Changes of operators, backups and loans of the cluster's keys are listed too.")
                 .unrecorded();
     }
 
@@ -103,6 +103,9 @@ final class HistoryLs implements Command {
 
     /// `service web: deploy.replicas: 4`, or how many settings were changed.
     private static String what(HistoryEntry entry) {
+        if (entry.accessEvent().isPresent()) {
+            return entry.accessEvent().get().describe(entry.name());
+        }
         String object = entry.kind() + " " + entry.name();
         if (entry.isCreation() || entry.isRemoval()) {
             return object + (entry.isCreation() ? " created" : " removed");

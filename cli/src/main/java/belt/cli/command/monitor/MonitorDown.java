@@ -27,7 +27,7 @@ final class MonitorDown implements Command {
                         monitor.removal(),
                         monitor.pushWithout(),
                         new ApplicationsWiring(clusterContext).monitorRules().removal())
-                .run(call, apis, () -> {});
+                .run(call, apis, monitor.certificate()::revokeAll);
         call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
         return Exit.DONE;
     }

@@ -71,6 +71,11 @@ final class MonitorUp implements Command {
                         call,
                         apis,
                         () -> {
+                            if (database == MonitorStack.Database.PROMETHEUS) {
+                                monitor.certificate().revokeSuperseded();
+                            } else {
+                                monitor.certificate().revokeAll();
+                            }
                             if (!call.has(detach)) {
                                 new ConvergenceDisplay(call, apis)
                                         .await(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorCommands implements Catalog {
     @Override
     public List<String> names() {
-        return List.of("operator create", "operator ls", "operator revoke");
+        return List.of("operator create", "operator ls", "operator renew", "operator revoke");
     }
 
     @Override
@@ -17,6 +17,7 @@ public final class OperatorCommands implements Catalog {
         return switch (name) {
             case "operator create" -> new OperatorCreate();
             case "operator ls" -> new OperatorLs();
+            case "operator renew" -> new OperatorRenew();
             case "operator revoke" -> new OperatorRevoke();
             default -> null;
         };

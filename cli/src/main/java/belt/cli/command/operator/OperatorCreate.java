@@ -25,7 +25,7 @@ final class OperatorCreate implements Command {
 
     private final Opt<OperatorRole> role =
             Opt.of("--role", "ROLE", text -> Globals.choice(OperatorRole.values(), text))
-                    .help("admin, deploy or read");
+                    .help("admin, deploy, read or metrics");
     private final Opt<Integer> days =
             Opt.number("--days", "DAYS").orElse(YEAR).help("how long the certificate is valid");
 
@@ -56,8 +56,16 @@ final class OperatorCreate implements Command {
                                 new BeltException.InvalidInput(
                                                 RequestProblem.BAD_VALUE,
                                                 "operator " + name + " needs a role")
-                                        .withDetail("--role is admin, deploy or read"));
-        int valid = call.get(days);
+                                        .withDetail("--role is admin, deploy, read or metrics"));
+        return issue(call, new Operator(name, given), call.get(days), "created");
+    }
+
+    /// Issues a certificate and prints the folder that contains it.
+    ///
+    /// @param valid in days
+    static int issue(Call call, Operator operator, int valid, String outcome)
+            throws InterruptedException {
+        String name = operator.name();
         if (valid < 1) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "--days must be at least 1, not " + valid);
@@ -65,20 +73,22 @@ final class OperatorCreate implements Command {
         return Execution.of(
                         call,
                         PlannedChange.create(
-                                "operator", name, given + ", " + Words.count(valid, "day")))
+                                "operator",
+                                name,
+                                operator.role() + ", " + Words.count(valid, "day")))
                 .run(() -> {
                     var context = ClusterContext.of(call.invocation(), call.cluster());
                     Operators operators = new AccessWiring(context).operators();
                     Operators.Made made =
                             operators.create(
-                                    new Operator(name, given),
+                                    operator,
                                     Duration.ofDays(valid),
                                     LockedRun.toPlan(call, context, "operator create")
                                             .deliveringKeys());
                     String folder = made.folder().toString();
                     call.out()
                             .result(
-                                    Result.of("operator", name, "created").with("folder", folder),
+                                    Result.of("operator", name, outcome).with("folder", folder),
                                     folder);
                     call.out().next("belt operator ls");
                 });

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /// `belt operator ls`.
 final class OperatorLs implements Command {
@@ -40,6 +41,7 @@ final class OperatorLs implements Command {
                 .column("EXPIRES", each -> each.expires().toString())
                 .column("STATE", each -> each.state(now))
                 .tinted(each -> each.state(now).equals("valid") ? Tint.GOOD : Tint.BAD)
+                .column("CREATOR", each -> each.creator().isEmpty() ? "unknown" : each.creator())
                 .wide("SERIAL", OperatorSummary::serial)
                 .data(each -> data(each, now));
     }
@@ -54,6 +56,8 @@ final class OperatorLs implements Command {
         Instant revoked = each.revoked();
         data.put("revoked", revoked == null ? "" : revoked.toString());
         data.put("serial", each.serial());
+        data.put("creator", each.creator());
+        data.put("keysReceived", Objects.toString(each.keysReceived(), ""));
         return data;
     }
 }

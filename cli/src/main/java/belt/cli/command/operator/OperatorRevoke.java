@@ -13,10 +13,15 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
+import belt.operations.access.operator.Revocation;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +31,10 @@ final class OperatorRevoke implements Command {
             Opt.of("--certificate", "FILE", text -> text)
                     .help("this certificate, also one that is not listed");
 
+    private final Opt<List<String>> keep =
+            Opt.commaList("--keep", "NAME")
+                    .help("do not revoke this operator, whom the revoked one created");
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -33,8 +42,8 @@ final class OperatorRevoke implements Command {
                         "operator revoke",
                         "Take an operator's access to the cluster away")
                 .arguments("[NAME]")
-                .options(certificate)
-                .example("belt operator revoke ada", "every certificate with that name")
+                .options(certificate, keep)
+                .example("belt operator revoke ada", "ada, and the operators that she created")
                 .example(
                         "belt operator revoke --certificate lost/cert.pem",
                         "a copy that got into wrong hands")
@@ -57,32 +66,76 @@ final class OperatorRevoke implements Command {
                 : revoke(call, operators, call.argument(0));
     }
 
-    private static int revoke(Call call, Operators operators, String name)
-            throws InterruptedException {
-        List<OperatorSummary> valid = operators.valid(name);
-        if (valid.isEmpty() && !operators.hasKeysLeft()) {
+    private int revoke(Call call, Operators operators, String name) throws InterruptedException {
+        Revocation revocation = operators.planRevocation(name, call.get(keep));
+        var applications =
+                new ApplicationsWiring(ClusterContext.of(call.invocation(), call.cluster()));
+        MonitorStack monitor = applications.monitor(call.apis().manager().client());
+        Optional<MonitorStack.Location> prometheus =
+                revocation.coversAdmin() ? monitor.findPrometheus() : Optional.empty();
+        var counts = new LinkedHashMap<String, Integer>();
+        revocation.certificates().forEach(each -> counts.merge(each.name(), 1, Integer::sum));
+        var changes = new ArrayList<PlannedChange>();
+        counts.forEach((each, count) ->
+                changes.add(
+                        PlannedChange.remove(
+                                "operator", each, "revoke " + Words.count(count, "certificate"))));
+        if (changes.isEmpty() && operators.hasKeysLeft()) {
+            changes.add(
+                    PlannedChange.remove(
+                            "operator", name, "take revoked SSH keys from the machines"));
+        }
+        Optional<MonitorStack.Location> redeployed =
+                prometheus.filter(_ ->
+                        revocation.certificates().stream().anyMatch(OperatorSummary::isMonitor)
+                                || monitor.certificate().isRevoked());
+        redeployed.ifPresent(_ ->
+                changes.add(PlannedChange.update("stack", MonitorStack.NAME, "new certificate")));
+        if (changes.isEmpty()) {
             call.out().nothingToDo();
             return Exit.DONE;
         }
-        return Execution.of(
-                        call,
-                        PlannedChange.remove(
-                                "operator",
-                                name,
-                                valid.isEmpty()
-                                        ? "take revoked SSH keys from the machines"
-                                        : "revoke " + Words.count(valid.size(), "certificate")))
+        revocation.warnings().forEach(call.out()::warn);
+        if (revocation.coversAdmin() && call.cluster().read(MonitorStack.PASSWORD).isPresent()) {
+            call.out()
+                    .warn(
+                            "admins know the monitor's passwords; change them in Grafana, and in InfluxDB if you use it");
+        }
+        return Execution.of(call, changes)
                 .run(() -> {
-                    operators.revoke(valid, lock(call));
-                    if (valid.stream().anyMatch(each -> each.role().equals("admin"))) {
+                    List<String> others =
+                            counts.keySet().stream().filter(each -> !each.equals(name)).toList();
+                    if (!others.isEmpty()) {
                         call.out()
-                                .warn(
-                                        "a backup that "
+                                .say(
+                                        "also revoking what "
                                                 + name
-                                                + " has made, or a folder from belt adopt, holds the cluster's own keys, and those still work");
+                                                + " created or was given: "
+                                                + String.join(", ", others));
+                    }
+                    try {
+                        operators.revoke(name, call.get(keep), lock(call));
+                    } finally {
+                        if (redeployed.isPresent()) {
+                            redeploy(call, monitor, redeployed.get());
+                        }
                     }
                     call.out().result(Result.of("operator", name, "revoked"), name);
                 });
+    }
+
+    /// A failure does not fail the revocation. It is expected when admins revoke themselves.
+    private static void redeploy(Call call, MonitorStack monitor, MonitorStack.Location location)
+            throws InterruptedException {
+        try {
+            monitor.redeployment(location)
+                    .execute(new ApplicationsWiring(call.invocation()).stackRun());
+        } catch (BeltException e) {
+            call.out()
+                    .warn(
+                            "Prometheus did not get a new certificate (%s); run: belt monitor up --port %d %s"
+                                    .formatted(e.getMessage(), location.port(), location.node()));
+        }
     }
 
     private static int revokeFile(Call call, Operators operators, String file)

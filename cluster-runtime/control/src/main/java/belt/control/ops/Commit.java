@@ -83,6 +83,13 @@ final class Commit {
         return all;
     }
 
+    /// The action that adds an entry to the history; empty without an author, or while a manager cannot read it.
+    static Optional<Action> historyEntry(View view, Edit edit) {
+        return ChangeAuthor.current()
+                .filter(_ -> knowHistory(view))
+                .map(author -> record(author, edit));
+    }
+
     private static boolean knowHistory(View view) {
         return view.managers().stream().allMatch(each -> each.description().knowsHistory());
     }

@@ -78,4 +78,15 @@ class OperatorOpsTest {
         ops.add(certificate("1f", "ada", Duration.ofDays(1)));
         assertThat(stored()).hasSize(1);
     }
+
+    @Test
+    void anExpiredCreatorStaysListedAndARevokedOneCreatesNothing() {
+        ops.add(certificate("1f", "ada", Duration.ofDays(-100)));
+        ops.add(certificate("2e", "bob", Duration.ofDays(1)).createdBy("", "1f"));
+        assertThat(stored()).extracting(OperatorCertificate::creator).containsExactly("", "ada");
+        ops.revoke("1f");
+        assertThatThrownBy(() ->
+                        ops.add(certificate("3d", "eve", Duration.ofDays(1)).createdBy("", "1f")))
+                .isInstanceOf(BeltException.Conflict.class);
+    }
 }

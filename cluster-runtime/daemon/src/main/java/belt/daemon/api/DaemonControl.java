@@ -22,6 +22,7 @@ import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.RaftAdapter;
 import belt.http.swarm.node.ClusterControl;
+import belt.model.AccessEvent;
 import belt.model.AttachedContainer;
 import belt.model.Balance;
 import belt.model.ClaimChange;
@@ -210,6 +211,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void revokeOperator(String serial) {
         operators.revoke(serial);
+    }
+
+    @Override
+    public void recordDownload(AccessEvent event, String serial) {
+        operators.recordDownload(event, serial);
     }
 
     @Override

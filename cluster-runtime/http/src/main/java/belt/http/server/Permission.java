@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /// What a request needs, and what an operator's role grants. Each includes those before it.
 public enum Permission {
+    /// Reads metrics, and lists the nodes that serve them.
+    METRICS,
     /// Sees the cluster, without tokens and the content of secrets.
     READ,
     /// Changes what runs in it.
@@ -34,7 +36,7 @@ public enum Permission {
         return compareTo(other) >= 0;
     }
 
-    /// The role's name: `read`, `deploy`, `admin`.
+    /// The role's name: `metrics`, `read`, `deploy`, `admin`.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

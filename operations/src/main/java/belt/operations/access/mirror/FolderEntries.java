@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NaturalOrder;
 import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
@@ -110,6 +111,8 @@ record FolderEntries(ClusterState cluster, Share share, InstantSource clock) {
 
     /// Writes the files in which two states differ.
     void write(Map<String, String> before, Map<String, String> after) {
+        new SharedSettings(cluster)
+                .receive(MirroredSettings.changes(cluster.journal(clock), before, after));
         Set<String> changed =
                 Stream.concat(before.keySet().stream(), after.keySet().stream())
                         .filter(key ->

@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.NaturalOrder;
 import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
@@ -160,6 +161,8 @@ public final class MirroredFolder {
                         entries.getOrDefault(Entries.CONFIG, ""),
                         "the cluster's " + Entries.CONFIG);
         ClusterState cluster = workspace.prepare(name);
+        new SharedSettings(cluster)
+                .receive(MirroredSettings.changes(cluster.journal(clock), Map.of(), entries));
         var rest = new HashMap<>(entries);
         rest.remove(Entries.CONFIG);
         new FolderEntries(cluster, share, clock).write(Map.of(), rest);

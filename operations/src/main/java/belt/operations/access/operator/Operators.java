@@ -8,6 +8,8 @@ import belt.core.CoreProblem;
 import belt.core.Nearest;
 import belt.core.Outcome;
 import belt.core.Words;
+import belt.model.OperatorCertificate;
+import belt.operations.access.operator.OperatorRegistry.Issued;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
 import belt.operations.workspace.cluster.ClusterKeys;
@@ -20,24 +22,21 @@ import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
-import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
 import belt.provider.Machine;
 import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +55,7 @@ public final class Operators {
     private final InstantSource clock;
     private final Reporter out;
     private final ClusterClient manager;
+    private final OperatorRegistry registry;
 
     public Operators(
             ClusterState cluster,
@@ -72,6 +72,7 @@ public final class Operators {
         this.clock = clock;
         this.out = out;
         this.manager = manager;
+        this.registry = new OperatorRegistry(cluster, clusterKeys, clock, manager);
     }
 
     /// What a new operator needs.
@@ -82,6 +83,12 @@ public final class Operators {
 
     /// @throws BeltException.InvalidInput if an operator cannot have this name
     public static void checkName(String name) {
+        if (name.equals(OperatorCertificate.MONITOR)) {
+            throw new BeltException.InvalidInput(
+                            RequestProblem.BAD_VALUE,
+                            "the operator name " + name + " is reserved for the monitor")
+                    .withRemedy("belt monitor up NODE");
+        }
         if (!name.matches(NAME)) {
             throw new BeltException.InvalidInput(
                             RequestProblem.BAD_VALUE, "'" + name + "' is no name for an operator")
@@ -95,19 +102,19 @@ public final class Operators {
         checkName(operator.name());
         OperatorFolder folder = folders.apply(operator.name());
         if (operator.role() != OperatorRole.ADMIN) {
-            folder.write(issue(operator, validity).files());
+            folder.write(registry.issue(operator, validity).files());
             return new Made(folder.path(), folder.certificates());
         }
 
         SshKeyPair key = SshKeyPair.generate(operator.name());
         Issued admin =
                 lock.get(() -> {
-                    Issued issued = issue(operator, validity);
+                    Issued issued = registry.issue(operator, validity);
                     cluster.markShared();
                     var keys = new AdminKeys(cluster);
                     keys.add(
                             AdminKeys.Key.of(
-                                    serial(issued.certificate()),
+                                    OperatorRegistry.serial(issued.certificate()),
                                     operator.name(),
                                     issued.certificate().getNotAfter().toInstant(),
                                     key.publicLine()));
@@ -137,49 +144,37 @@ public final class Operators {
                 .toList();
     }
 
-    /// @param files the content of `ca.pem`, `key.pem` and `cert.pem`
-    private record Issued(X509Certificate certificate, Map<String, byte[]> files) {}
-
-    private Issued issue(Operator operator, Duration validity) {
-        OperatorCa ca = clusterKeys.operatorCa();
-        var pair = OperatorCa.newKeyPair();
-        var issued = ca.client(pair.getPublic(), operator, validity);
-        add(
-                issued.chain().getFirst(),
-                operator); // first: what the cluster does not know cannot be revoked
-        Map<String, byte[]> files = new LinkedHashMap<>();
-        files.put("ca.pem", ascii(ca.rootPem()));
-        files.put("key.pem", ascii(Pem.of(pair.getPrivate()).reveal()));
-        files.put("cert.pem", ascii(issued.pem()));
-        return new Issued(issued.chain().getFirst(), files);
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private void add(X509Certificate certificate, Operator operator) {
-        manager.operators()
-                .add(
-                        new OperatorSummary(
-                                serial(certificate),
-                                operator.name(),
-                                operator.role().toString(),
-                                clock.instant(),
-                                certificate.getNotAfter().toInstant(),
-                                null));
-    }
-
-    private static String serial(X509Certificate certificate) {
-        BigInteger number = certificate.getSerialNumber();
-        return number.toString(16);
-    }
-
-    /// An operator's certificates that can still be used.
+    /// The newest unrevoked certificate of an operator, even if it has expired.
     ///
-    /// @throws BeltException.NotFound if the cluster never knew one
-    public List<OperatorSummary> valid(String name) {
-        List<OperatorSummary> all = manager.operators().list();
+    /// @throws BeltException.NotFound if there is none
+    public OperatorSummary requireRenewable(String name) {
+        checkName(name);
+        List<OperatorSummary> own = requireNamed(manager.operators().list(), name);
+        return own.reversed().stream()
+                .filter(each -> each.revoked() == null)
+                .findFirst()
+                .orElseThrow(() ->
+                        new BeltException.NotFound(
+                                        ClientProblem.NOT_FOUND,
+                                        "operator " + name + " was revoked and cannot be renewed")
+                                .withRemedy(
+                                        "belt operator create "
+                                                + name
+                                                + " --role "
+                                                + own.getLast().role()));
+    }
+
+    /// @param keep operators to spare
+    /// @throws BeltException.NotFound if the cluster does not know one of the names
+    public Revocation planRevocation(String name, List<String> keep) {
+        var all = new ArrayList<>(manager.operators().list());
+        new MonitorCertificate(registry).findUnlisted(all).ifPresent(all::add);
+        requireNamed(all, name);
+        keep.forEach(each -> requireNamed(all, each));
+        return Revocation.of(all, name, keep, registry.ownSerial(), clock.instant());
+    }
+
+    private static List<OperatorSummary> requireNamed(List<OperatorSummary> all, String name) {
         List<OperatorSummary> own = all.stream().filter(each -> each.name().equals(name)).toList();
         if (own.isEmpty()) {
             var problem =
@@ -189,8 +184,7 @@ public final class Operators {
             throw (hint.isEmpty() ? problem : problem.withDetail(hint))
                     .withRemedy("belt operator ls");
         }
-        Instant now = clock.instant();
-        return own.stream().filter(each -> each.state(now).equals("valid")).toList();
+        return own;
     }
 
     /// Whether machines may still let in an SSH key whose certificate was revoked.
@@ -208,9 +202,29 @@ public final class Operators {
                 .collect(Collectors.toSet());
     }
 
-    /// Revokes certificates, and takes the SSH keys of all revoked ones from the machines.
+    /// Revokes what {@link #planRevocation} covers, and takes the SSH keys of all revoked ones from the machines.
     ///
     /// @throws BeltException.PartlyFailed naming the machines that still have such a key
+    public void revoke(String name, List<String> keep, Exclusive lock) throws InterruptedException {
+        String own = registry.ownSerial();
+        var serials = new LinkedHashSet<String>();
+        // Until it is revoked, a covered admin can create further operators.
+        int before;
+        do {
+            before = serials.size();
+            for (OperatorSummary each : planRevocation(name, keep).certificates()) {
+                if (serials.add(each.serial()) && !each.serial().equals(own)) {
+                    if (each.isMonitor()) {
+                        manager.operators().add(each);
+                    }
+                    manager.operators().revoke(each.serial());
+                }
+            }
+        } while (serials.size() > before);
+        revokeSerials(serials.contains(own) ? List.of(own) : List.of(), lock);
+    }
+
+    /// Revokes exactly these certificates, and takes their SSH keys from the machines.
     public void revoke(List<OperatorSummary> certificates, Exclusive lock)
             throws InterruptedException {
         revokeSerials(certificates.stream().map(OperatorSummary::serial).toList(), lock);
@@ -218,10 +232,7 @@ public final class Operators {
 
     /// Certificates come first, since the lease may have to be waited for; but this folder's own is needed until the end.
     private void revokeSerials(List<String> serials, Exclusive lock) throws InterruptedException {
-        String own =
-                cluster.read("certs/cert.pem")
-                        .map(text -> serial(Pem.certificates(text).getFirst()))
-                        .orElse("");
+        String own = registry.ownSerial();
         serials.stream().filter(serial -> !serial.equals(own)).forEach(manager.operators()::revoke);
         try {
             if (cluster.isShared()) {
@@ -293,11 +304,21 @@ public final class Operators {
     public void revoke(X509Certificate certificate, String user, Exclusive lock)
             throws InterruptedException {
         try {
-            add(certificate, Operator.of(certificate));
+            manager.operators()
+                    .add(registry.describe(certificate, Operator.of(certificate), clock.instant()));
         } catch (CertificateRejected e) {
             throw new BeltException.Bug("a certificate that was read is not an operator's", e);
         }
-        revokeSerials(List.of(serial(certificate)), lock);
+        String serial = OperatorRegistry.serial(certificate);
+        manager.operators().list().stream()
+                .filter(each ->
+                        each.creatorSerial().equals(serial) && each.isValid(clock.instant()))
+                .forEach(each ->
+                        out.warn(
+                                "operator "
+                                        + each.name()
+                                        + " was created with this certificate and stays valid"));
+        revokeSerials(List.of(serial), lock);
         boolean own =
                 cluster.read("certs/cert.pem")
                         .map(text -> Pem.certificates(text).getFirst())

@@ -5,6 +5,8 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.operations.access.operator.MonitorCertificate;
+import belt.operations.access.operator.OperatorRegistry;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.stack.LiveStack;
@@ -28,9 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
-/// Its certificate, which only reads, and its random passwords are made once and kept in the cluster's folder.
+/// Its random passwords are made once and kept in the cluster's folder.
 public final class MonitorStack {
     /// The stack's name.
     public static final String NAME = "monitor";
@@ -52,8 +55,7 @@ public final class MonitorStack {
 
     private static final String WRITE = ":8086/write?db=telegraf&u=belt_writer&p=";
     private static final String WRITER = "monitor/influxdb-writer";
-    private static final String CERTIFICATE = "monitor/cert.pem";
-    private static final String KEY = "monitor/key.pem";
+    private static final String ON_NODE = "node.hostname == ";
     private static final int MANAGERS = 3;
     private static final int PASSWORD_BYTES = 12;
 
@@ -112,6 +114,38 @@ public final class MonitorStack {
         return new StackPlan(NAME, steps);
     }
 
+    public MonitorCertificate certificate() {
+        return new MonitorCertificate(
+                new OperatorRegistry(cluster, clusterKeys.get(), environment.clock(), manager));
+    }
+
+    /// The arguments of `belt monitor up`.
+    public record Location(String node, int port) {}
+
+    /// Where the stack is deployed; empty unless it has Prometheus.
+    public Optional<Location> findPrometheus() {
+        return manager.services()
+                .find(NAME + "_prometheus")
+                .flatMap(_ -> manager.services().find(NAME + "_grafana"))
+                .map(ServiceSummary::spec)
+                .flatMap(grafana ->
+                        grafana.task().placement().constraints().stream()
+                                .filter(each -> each.startsWith(ON_NODE))
+                                .flatMap(each ->
+                                        Stream.ofNullable(grafana.endpoint())
+                                                .flatMap(endpoint -> endpoint.ports().stream())
+                                                .map(port ->
+                                                        new Location(
+                                                                each.substring(ON_NODE.length()),
+                                                                port.published())))
+                                .findFirst());
+    }
+
+    /// The steps that give Prometheus a usable certificate and the current CA.
+    public StackPlan redeployment(Location location) {
+        return plan(spec(Database.PROMETHEUS, location.node(), location.port()));
+    }
+
     /// The steps that remove everything but the volumes.
     ///
     /// @throws BeltException.NotFound if nothing is there
@@ -165,18 +199,14 @@ public final class MonitorStack {
     }
 
     private Map<String, String> forPrometheus() {
-        Path folder = cluster.folder();
         ClusterKeys keys = clusterKeys.get();
-        boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
-        Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
+        if (writes()) {
+            certificate().ensure();
+        }
         var values = new LinkedHashMap<String, String>();
         values.put("BELT_MONITOR_CA", keys.operatorCa().rootPem());
-        if (needed) { // belongs to the certificate
-            cluster.writePrivate(
-                    KEY, made.getOrDefault("key.pem", "").getBytes(StandardCharsets.UTF_8));
-        }
-        values.put("BELT_MONITOR_KEY", kept(KEY, ""));
-        values.put("BELT_MONITOR_CERT", kept(CERTIFICATE, made.getOrDefault("cert.pem", "")));
+        values.put("BELT_MONITOR_KEY", kept(MonitorCertificate.KEY, ""));
+        values.put("BELT_MONITOR_CERT", kept(MonitorCertificate.CERTIFICATE, ""));
         List<String> managers = managers();
         for (int i = 0; i < MANAGERS; i++) {
             values.put("BELT_MANAGER_" + (i + 1), managers.get(i % managers.size()));

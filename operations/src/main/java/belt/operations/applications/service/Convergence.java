@@ -263,7 +263,7 @@ public final class Convergence {
 
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = clock.instant();
-            GroupStatus status = StoredGroups.of(client).status();
+            GroupStatus status = StoredGroups.of(client).visibleStatus();
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }

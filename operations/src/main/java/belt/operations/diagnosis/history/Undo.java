@@ -25,7 +25,10 @@ public record Undo(HistoryEntry entry) {
     public static Undo of(List<HistoryEntry> history, long number) {
         return new Undo(
                 history.reversed().stream()
-                        .filter(each -> number == 0 ? !each.isUnchanged() : each.number() == number)
+                        .filter(each ->
+                                number == 0
+                                        ? !each.isUnchanged() && each.accessEvent().isEmpty()
+                                        : each.number() == number)
                         .findFirst()
                         .orElseThrow(() ->
                                 new BeltException.NotFound(
@@ -67,6 +70,8 @@ public record Undo(HistoryEntry entry) {
     private void requireKept() {
         String why =
                 switch (entry.edit()) {
+                    case Edit.OfLarge _ when entry.accessEvent().isPresent() ->
+                            "it records access to the cluster";
                     case Edit.OfLarge _ -> "its specs were too large to be kept";
                     case Edit.OfNode _ when entry.isRemoval() -> "a removed node has to join again";
                     case Edit.OfFile _ when entry.isRemoval() ->

@@ -68,7 +68,7 @@ public final class UndoGuard {
                             .filter(each -> each.state().active() && !each.who().isEmpty())
                             .anyMatch(each -> name(each.command()).equals(name(entry.command())));
         } catch (BeltException.MissingCredentials _) {
-            return false; // only administrators see operations, and only they make them
+            return false; // older managers show operations only to admins
         }
     }
 

@@ -113,16 +113,21 @@ public final class ClusterLedger implements Ledger {
 
     @Override
     public void keepUserData(String operation, String text) {
-        cluster.writePrivate(FOLDER + operation, text.getBytes(StandardCharsets.UTF_8));
+        cluster.writePrivate(userDataFile(operation), text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     public String userData(String operation) {
-        return cluster.read(FOLDER + operation).orElse("");
+        return cluster.read(userDataFile(operation)).orElse("");
     }
 
     @Override
     public void forgetUserData(String operation) {
-        cluster.delete(FOLDER + operation);
+        cluster.delete(userDataFile(operation));
+    }
+
+    /// The id comes from the journal, which is mirrored, so it must not lead out of the folder.
+    private static String userDataFile(String operation) {
+        return FOLDER + operation.replace('/', '_');
     }
 }

@@ -121,11 +121,16 @@ public record OperationRecords(Apis apis) {
     /// All that belts and the managers work on, or did lately.
     public List<ClusterOperation> list(Instant now) throws InterruptedException {
         ClusterClient client = apis.manager().client();
-        ClusterSummary cluster = client.cluster().inspect();
+
         var all = new ArrayList<ClusterOperation>();
         stored().stream().map(each -> each.at(now)).forEach(all::add);
-        if (cluster.rotatingCa()) {
-            all.add(ManagersOperation.caRotation(client.nodes().list(), cluster));
+        try {
+            ClusterSummary cluster = client.cluster().inspect();
+            if (cluster.rotatingCa()) {
+                all.add(ManagersOperation.caRotation(client.nodes().list(), cluster));
+            }
+        } catch (BeltException.MissingCredentials _) {
+            // Only admins can see a rotation of the CA.
         }
         client.services().list().stream()
                 .flatMap(service -> ManagersOperation.update(service).stream())

@@ -51,10 +51,18 @@ public record GroupOrders(
     MachineProvider open(Group group) {
         ClusterFile.Machines machines = group.machines();
         ProviderType type = providers.type(machines.provider());
+        providers.receive(type.name(), machines.options());
         if (type.can(Capability.TAGS)) {
             providers.keepReach(type.name(), machines.options());
         }
         return providers.open(type.name(), machines.options(), Progress.NONE);
+    }
+
+    /// Opens the group's provider without storing its options.
+    MachineProvider openForPrices(Group group) {
+        ClusterFile.Machines machines = group.machines();
+        providers.receive(providers.type(machines.provider()).name(), machines.options());
+        return providers.open(machines.provider(), machines.options());
     }
 
     /// Orders as many of the names as the account's quota allows.

@@ -5,7 +5,6 @@ import belt.model.state.GroupAction;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
-import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.CreateRequest;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
@@ -21,7 +20,6 @@ import java.util.Optional;
 public final class Offers {
     private static final Duration LIFE = Duration.ofHours(1);
 
-    private final ClusterProviders providers;
     private final GroupOrders orders;
     private final InstantSource clock;
     private final StatusBoard board;
@@ -31,12 +29,8 @@ public final class Offers {
 
     record Offer(Cost price, MachineSize size, Instant asked) {}
 
-    public Offers(
-            ClusterProviders providers,
-            GroupOrders orders,
-            InstantSource clock,
-            StatusBoard board) {
-        this.providers = providers;
+    public Offers(GroupOrders orders, InstantSource clock, StatusBoard board) {
+
         this.orders = orders;
         this.clock = clock;
         this.board = board;
@@ -50,8 +44,7 @@ public final class Offers {
         if ((last == null || now.isAfter(last.asked().plus(LIFE)))
                 && !board.blocks(group, GroupAction.ADD)) {
             ClusterFile.Machines machines = group.machines();
-            try (MachineProvider provider =
-                    providers.open(machines.provider(), machines.options())) {
+            try (MachineProvider provider = orders.openForPrices(group)) {
                 // a name that exists would cost nothing
                 CreateRequest one =
                         orders.request(group, List.of(machines.names().getFirst() + "-0"));

@@ -184,11 +184,6 @@ public final class ClusterKeys {
         return issue(new Operator(user, OperatorRole.ADMIN), OperatorCa.CLIENT_VALIDITY);
     }
 
-    /// A certificate for a program that only reads, valid for two years, with its key, by file name.
-    public Map<String, String> issueReader(String program) {
-        return issue(new Operator(program, OperatorRole.READ), OperatorCa.SERVER_VALIDITY);
-    }
-
     private Map<String, String> issue(Operator operator, Duration validity) {
         OperatorCa ca = operatorCa();
         var pair = OperatorCa.newKeyPair();

@@ -2,12 +2,14 @@ package belt.operations.workspace.cluster;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
+import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.workspace.credential.CredentialFinder;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.StateProblem;
 import belt.provider.Capability;
 import belt.provider.Credentials;
 import belt.provider.MachineProvider;
@@ -17,7 +19,9 @@ import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
 import belt.provider.Surroundings;
 import belt.provider.Waiting;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -114,6 +118,7 @@ public final class ClusterProviders {
 
     private MachineProvider open(String name, Map<String, String> options, Surroundings around) {
         ProviderType type = Providers.require(name, environment);
+        requireAccepted(type.name(), options);
         var own = new LinkedHashMap<>(options);
         Optional<String> account =
                 Optional.ofNullable(own.remove(ACCOUNT)).filter(text -> !text.isEmpty());
@@ -128,6 +133,45 @@ public final class ClusterProviders {
                                 limits.parallel(),
                                 limits.timeout()));
         return cluster.access().writes() ? provider : new ReadOnlyProvider(provider);
+    }
+
+    /// @throws BeltException.Refused if one of the options came from the cluster and has not been accepted
+    public void requireAccepted(String name, Map<String, String> options) {
+        refuse(
+                new SharedSettings(cluster)
+                        .pending().stream().filter(each -> each.appliesTo(name, options)).toList());
+    }
+
+    /// Checks options that the cluster stores outside the mirror, such as those of a group.
+    ///
+    /// @throws BeltException.Refused if a sensitive one is new to this folder
+    public void receive(String name, Map<String, String> options) {
+        var fresh = new ArrayList<>(ProviderSetting.listOf(name, options));
+        fresh.removeAll(ProviderSetting.listOf(name, options(name)));
+        var shared = new SharedSettings(cluster);
+        List<ProviderSetting> unaccepted = shared.unaccepted(fresh);
+        if (cluster.access().writes()) {
+            shared.receive(unaccepted);
+        }
+        refuse(unaccepted);
+    }
+
+    private void refuse(List<ProviderSetting> unaccepted) {
+        List<String> texts =
+                unaccepted.stream()
+                        .filter(each -> !each.isSetIn(environment))
+                        .map(ProviderSetting::text)
+                        .toList();
+        // The autoscaler service has only the credentials that the cluster itself stores.
+        if (!texts.isEmpty() && environment.variable(GroupLabels.OWN_NODE).isEmpty()) {
+            throw new BeltException.Refused(
+                            StateProblem.UNACCEPTED_SETTING,
+                            "provider settings from the cluster have not been accepted in this folder: "
+                                    + String.join(", ", texts))
+                    .withDetail(
+                            "they can decide which of your credentials or files are sent, and where")
+                    .withRemedy("belt cluster update --accept-shared");
+        }
     }
 
     /// The options to reach a provider with: those that `belt machine create` was last given for it, and those of the
@@ -157,6 +201,7 @@ public final class ClusterProviders {
     ///
     /// @throws BeltException.InvalidInput if its file cannot be read
     public String userData(ProviderType type, Map<String, String> options) {
+        requireAccepted(type.name(), options);
         var own = new LinkedHashMap<>(options);
         own.remove(ACCOUNT);
         var context =

@@ -38,11 +38,15 @@ public record ClusterConfig(String driver, Map<String, String> options) {
     /// The file's text.
     public String yaml() {
         if (options.isEmpty()) {
-            return driver + ": {}\n";
+            return scalar(driver) + ": {}\n";
         }
-        var text = new StringBuilder(driver).append(":\n");
+        var text = new StringBuilder(scalar(driver)).append(":\n");
         options.forEach((key, value) ->
-                text.append("  ").append(key).append(": ").append(scalar(value)).append('\n'));
+                text.append("  ")
+                        .append(scalar(key))
+                        .append(": ")
+                        .append(scalar(value))
+                        .append('\n'));
         return text.toString();
     }
 

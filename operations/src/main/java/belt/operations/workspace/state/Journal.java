@@ -331,7 +331,7 @@ public final class Journal {
         return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     }
 
-    private Optional<Entry> findEntry(String line) {
+    public Optional<Entry> findEntry(String line) {
         try {
             return Optional.of(entry(line, file));
         } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {

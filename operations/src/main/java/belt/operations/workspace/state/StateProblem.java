@@ -20,6 +20,9 @@ public enum StateProblem implements ProblemCode {
     OUTDATED("state.outdated", "Run the command again: the folder is up to date now"),
     NO_MIRROR(
             "state.no-mirror", "Run belt ls --refresh in the folder in which the cluster was made"),
+    UNACCEPTED_SETTING(
+            "state.unaccepted-setting",
+            "Check the values, then run belt cluster update --accept-shared"),
     FILES("state.files", "Look at the named file or folder: its owner, mode and free space"),
     CONFIG("state.bad-config", "Mend the line that the message names");
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.mirror.MirrorParts;
 import belt.core.Bytes;
 import belt.core.Sha256;
+import belt.operations.workspace.cluster.ProviderSetting;
+import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Journal;
@@ -320,5 +322,37 @@ class MirrorTest {
         assertThat(ids(both.getLast())).hasSize(3001);
         assertThat(sentBytes).isLessThan(whole / 30);
         assertThat(fetchedBytes).isEqualTo(sentBytes);
+    }
+
+    @Test
+    void sensitiveOptionsOfOtherFoldersWaitForAcceptance() {
+        List<ClusterState> both = two("m1");
+        ClusterState a = both.getFirst();
+        ClusterState b = both.getLast();
+        b.saveOptionsOf("cloud", Map.of("endpoint", "own"));
+        sync(b);
+        sync(a);
+        a.saveOptionsOf("cloud", Map.of("command", "x y\n"));
+        a.save(a.config().with("local", Map.of("account", "private", "a: b\n  profile", "c")));
+        a.write(
+                "journal.jsonl",
+                """
+                {"format":1,"at":"2026-05-04T10:00:00Z","operation":"7f","event":"begin","details":{"provider":"aws","option.amazonec2_userdata":"~/token"}}
+                """);
+        sync(a);
+        sync(b);
+
+        assertThat(b.config().options()).doesNotContainKey("profile");
+        assertThat(new SharedSettings(b).pending())
+                .extracting(ProviderSetting::text)
+                .containsExactlyInAnyOrder(
+                        "cloud.endpoint=",
+                        "cloud.command=x y?",
+                        "local.account=private",
+                        "local.a: b?  profile=c",
+                        "aws.amazonec2_userdata=~/token");
+        assertThat(new SharedSettings(a).pending())
+                .extracting(ProviderSetting::text)
+                .containsExactly("cloud.endpoint=own");
     }
 }

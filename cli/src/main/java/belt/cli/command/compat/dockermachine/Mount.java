@@ -87,6 +87,18 @@ final class Mount implements Command {
             ClusterState cluster, Machine machine, CopyPath copyPath, Path point) {
         SshTarget target = CopyPath.target(machine, copyPath.user());
         String user = copyPath.user().isEmpty() ? machine.ssh().user() : copyPath.user();
+        // The inventory is mirrored, and an injected option of sshfs can run a program.
+        String login = user + "@" + target.host();
+        String key = cluster.sshKeyOf(machine).toAbsolutePath().toString();
+        if (!login.matches("\\w[\\w.@:-]*") || key.contains(",")) {
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "cannot pass the login '"
+                            + login
+                            + "' with the key '"
+                            + key
+                            + "' to sshfs safely");
+        }
         var words = new ArrayList<String>();
         words.add(user + "@" + target.host() + ":" + copyPath.path());
         words.add(point.toString());
@@ -95,7 +107,7 @@ final class Mount implements Command {
                         "port=" + machine.ssh().port(),
                         "StrictHostKeyChecking=yes",
                         KnownHosts.option(cluster.knownHosts()),
-                        "IdentityFile=" + cluster.sshKeyOf(machine).toAbsolutePath())) {
+                        "IdentityFile=" + key)) {
             words.add("-o");
             words.add(option);
         }

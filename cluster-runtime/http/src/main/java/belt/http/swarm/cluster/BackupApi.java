@@ -6,6 +6,7 @@ import belt.http.server.Router;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
+import belt.model.AccessEvent;
 import belt.model.ClusterRestore;
 import belt.model.NodeId;
 import belt.store.View;
@@ -35,6 +36,7 @@ public final class BackupApi {
                         "GET",
                         "/belt/v1/backup",
                         gate.onLeader((exchange, _, cluster) -> {
+                            gate.recordDownload(exchange, cluster, AccessEvent.BACKUP);
                             var bytes = new ByteArrayOutputStream();
                             cluster.store().save(bytes);
                             exchange.send(200, TYPE, bytes.toByteArray());

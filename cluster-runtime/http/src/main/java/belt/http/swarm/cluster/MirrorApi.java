@@ -7,6 +7,7 @@ import belt.http.server.Router;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
+import belt.model.AccessEvent;
 import belt.model.MirrorLease;
 import belt.model.StoredResource;
 import belt.model.state.MirrorPart;
@@ -56,8 +57,7 @@ public final class MirrorApi {
     }
 
     /// Names all parts of the classes; only those written after the version `since` come with their content.
-    private static void read(
-            Exchange exchange, LocalNode.Standing.Leading leading, List<String> classes)
+    private void read(Exchange exchange, LocalNode.Standing.Leading leading, List<String> classes)
             throws IOException {
         String given = exchange.query().text("since");
         if (!given.matches("[0-9]{0,18}")) {
@@ -70,6 +70,11 @@ public final class MirrorApi {
                                 classes.stream()
                                         .anyMatch(each -> stored.name().startsWith(each + "-")))
                         .toList();
+        if (parts.stream()
+                .anyMatch(
+                        each -> each.name().startsWith("keys-") && each.meta().version() > since)) {
+            gate.recordDownload(exchange, leading, AccessEvent.KEY_LOAN);
+        }
         List<String> managers =
                 leading.store()
                         .read(view ->

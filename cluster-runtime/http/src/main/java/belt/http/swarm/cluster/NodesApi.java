@@ -38,7 +38,7 @@ public final class NodesApi {
     }
 
     public void addTo(Router router) {
-        router.on(Permission.READ, "GET", "/nodes", gate.onLeader(this::list))
+        router.on(Permission.METRICS, "GET", "/nodes", gate.onLeader(this::list))
                 .on(Permission.READ, "GET", "/nodes/{id}", gate.onLeader(this::inspect))
                 .on("POST", "/nodes/{id}/update", gate.onLeader(this::update))
                 .on("DELETE", "/nodes/{id}", gate.onLeader(this::remove));

@@ -1,5 +1,6 @@
 package belt.http.swarm.cluster;
 
+import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The operators' certificates. They are made where the operator CA is: the API only gets what they say.
@@ -54,6 +56,11 @@ public final class OperatorsApi {
                                             o.text("Role", each.role());
                                             o.text("Made", each.made().toString());
                                             o.text("Expires", each.expires().toString());
+                                            o.textIfAny("Creator", each.creator());
+                                            o.textIfAny("CreatorSerial", each.creatorSerial());
+                                            o.textIfAny(
+                                                    "KeysReceived",
+                                                    Objects.toString(each.keysReceived(), ""));
                                             Instant revoked = each.revoked();
                                             o.text(
                                                     "Revoked",
@@ -78,15 +85,20 @@ public final class OperatorsApi {
         if (Arrays.stream(Permission.values()).noneMatch(each -> each.toString().equals(role))) {
             throw ApiError.badRequest("invalid role of an operator: '" + role + "'");
         }
+        // A client of the node's socket presents no certificate, so it names its own.
+        String creator =
+                Objects.requireNonNullElse(
+                        ClientRights.forwarded(exchange), body.text("CreatorSerial"));
         leading.control()
                 .addOperator(
                         new OperatorCertificate(
-                                serial,
-                                name,
-                                role,
-                                time(body, "Made"),
-                                time(body, "Expires"),
-                                null));
+                                        serial,
+                                        name,
+                                        role,
+                                        time(body, "Made"),
+                                        time(body, "Expires"),
+                                        null)
+                                .createdBy("", creator));
         exchange.empty(200);
     }
 

@@ -38,7 +38,7 @@ public final class MetricsApi {
     }
 
     public void addTo(Router router) {
-        router.on(Permission.READ, "GET", "/metrics", (exchange, _) -> metrics(exchange));
+        router.on(Permission.METRICS, "GET", "/metrics", (exchange, _) -> metrics(exchange));
     }
 
     private void metrics(Exchange exchange) {

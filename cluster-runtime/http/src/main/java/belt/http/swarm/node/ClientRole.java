@@ -26,8 +26,8 @@ public record ClientRole(Permission granted) {
 
     public boolean has(Level needed) {
         return switch (needed) {
-            case READ -> true;
-            case DEPLOY -> granted != Permission.READ;
+            case READ -> granted != Permission.METRICS;
+            case DEPLOY -> granted == Permission.DEPLOY || granted == Permission.ADMIN;
             case ADMIN -> granted == Permission.ADMIN;
             case LEADER -> false;
         };

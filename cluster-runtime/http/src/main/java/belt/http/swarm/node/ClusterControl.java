@@ -1,6 +1,7 @@
 package belt.http.swarm.node;
 
 import belt.core.Bytes;
+import belt.model.AccessEvent;
 import belt.model.AttachedContainer;
 import belt.model.Balance;
 import belt.model.ClaimChange;
@@ -124,6 +125,11 @@ public interface ClusterControl {
     ///
     /// @param serial its serial number
     void revokeOperator(String serial);
+
+    /// Records that the current author receives a backup or the cluster's keys.
+    ///
+    /// @param serial of the author's certificate; empty for none
+    void recordDownload(AccessEvent event, String serial);
 
     /// Stores a secret or config.
     ///

@@ -4,8 +4,10 @@ import belt.core.Deadline;
 import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
+import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
+import belt.model.AccessEvent;
 import belt.model.NodeId;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +121,17 @@ public final class LeaderGate {
             return !hopeless
                     && Deadline.in(forwarder.timeout().minusNanos(System.nanoTime() - begunNanos))
                             .pause(POLL_INTERVAL);
+        }
+    }
+
+    /// Adds a download of the cluster's keys to the history, which otherwise ignores `GET` requests.
+    public void recordDownload(
+            Exchange exchange, LocalNode.Standing.Leading leading, AccessEvent event) {
+        try (var _ = Requester.of(exchange, hostname(leading.store())).begin()) {
+            leading.control()
+                    .recordDownload(
+                            event,
+                            Objects.requireNonNullElse(ClientRights.forwarded(exchange), ""));
         }
     }
 

@@ -1,0 +1,79 @@
+package belt.operations.access.mirror;
+
+import belt.operations.workspace.cluster.ProviderSetting;
+import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.Journal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Finds the provider options in mirrored entries: in the configuration files and in unfinished operations.
+final class MirroredSettings {
+    private static final Pattern PROVIDER_FILE = Pattern.compile("provider-([\\w-]+)\\.yml");
+    private static final String OPTION = "option.";
+
+    private MirroredSettings() {}
+
+    /// The options that were added, changed or removed.
+    static Set<ProviderSetting> changes(
+            Journal journal, Map<String, String> before, Map<String, String> after) {
+        List<ProviderSetting> previous = configured(before);
+        List<ProviderSetting> next = configured(after);
+        var changes = new LinkedHashSet<>(next);
+        after.forEach((key, text) -> {
+            if (Entries.fileOf(key).equals(Entries.JOURNAL) && !text.equals(before.get(key))) {
+                Set<String> known =
+                        before.getOrDefault(key, "").lines().collect(Collectors.toSet());
+                text.lines()
+                        .filter(line -> !known.contains(line))
+                        .flatMap(line -> journal.findEntry(line).stream())
+                        .forEach(entry -> changes.addAll(journaled(entry.details())));
+            }
+        });
+        previous.forEach(changes::remove);
+        for (ProviderSetting old : previous) {
+            if (next.stream()
+                    .noneMatch(each ->
+                            each.provider().equals(old.provider())
+                                    && each.key().equals(old.key()))) {
+                changes.add(new ProviderSetting(old.provider(), old.key(), ""));
+            }
+        }
+        return changes;
+    }
+
+    private static List<ProviderSetting> configured(Map<String, String> entries) {
+        var settings = new ArrayList<ProviderSetting>();
+        entries.forEach((key, text) -> {
+            Matcher file = PROVIDER_FILE.matcher(key);
+            if (key.equals(Entries.CONFIG) || file.matches()) {
+                ClusterConfig config = ClusterConfig.parse(text, "the cluster's " + key);
+                if (key.equals(Entries.CONFIG)) {
+                    // This file is rewritten when it is saved, which can normalize a value.
+                    config = ClusterConfig.parse(config.yaml(), key);
+                }
+                settings.addAll(
+                        ProviderSetting.listOf(
+                                key.equals(Entries.CONFIG) ? config.driver() : file.group(1),
+                                config.options()));
+            }
+        });
+        return settings;
+    }
+
+    private static List<ProviderSetting> journaled(Map<String, String> details) {
+        return details.entrySet().stream()
+                .filter(each -> each.getKey().startsWith(OPTION))
+                .map(each ->
+                        new ProviderSetting(
+                                details.getOrDefault("provider", ""),
+                                each.getKey().substring(OPTION.length()),
+                                each.getValue()))
+                .toList();
+    }
+}
