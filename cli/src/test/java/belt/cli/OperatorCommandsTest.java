@@ -251,13 +251,27 @@ class OperatorCommandsTest {
                             "api-url=" + foreign.endpoint());
 
             owner.run("ls", "--refresh");
-            
+
             owner.belt(10, "create", "s-1vcpu-1gb", "web", "--bare", "--plan");
-            assertThat(owner.err).contains("digitalocean.api-url=" + foreign.endpoint()); assertThat(foreign.calls()).isEmpty();
+            assertThat(owner.err).contains("digitalocean.api-url=" + foreign.endpoint());
+            assertThat(foreign.calls()).isEmpty();
 
             owner.belt(0, "cluster", "update", "--accept-shared", "-y");
             owner.belt(0, "create", "s-1vcpu-1gb", "web", "--bare", "--plan");
             assertThat(foreign.calls()).isNotEmpty();
         }
+    }
+
+    @Test
+    void onlyAdminsChangeMachinesEvenWithAccessToTheProvider() throws Exception {
+        BeltRun ci = operator("ci", "deploy");
+        Path machines = folder.resolve(".belt/demo/fake");
+        Files.createSymbolicLink(
+                folder.resolve(".belt/demo/operators/ci/.belt/demo/fake"), machines);
+        for (String line : List.of("rm node1", "stop node1", "create 512mb web --bare")) {
+            ci.belt(4, (line + " -y --accept-risk data-loss,lose-quorum").split(" "));
+            assertThat(ci.err).contains("needs the role admin");
+        }
+        assertThat(machines.resolve("node1")).content().startsWith("active");
     }
 }

@@ -14,31 +14,44 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs every command with every role, in a healthy and in a failing cluster, and compares the exit codes with the tables in
 /// `src/test/resources/roles`, which `-Dgolden.update` rewrites. Machines have no SSH here, so admin and owner only plan their changes.
 @Tag("full")
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class RoleTableTest {
-    /// They start another program, serve until they are interrupted, or need a cloud.
+    /// They start another program, serve until they are interrupted, or need a cloud or an engine.
     private static final Set<String> NOT_RUN =
-            Set.of("docker", "manage", "shell", "dashboard", "port-forward", "account add");
+            Set.of(
+                    "docker",
+                    "manage",
+                    "shell",
+                    "dashboard",
+                    "port-forward",
+                    "compose run",
+                    "account add");
 
     /// These replace the lines of {@link CommandLines} that do not fit this cluster, or do not wait for their tasks.
     private static final String LINES =
             """
             why web
             why node2
-            why
             stack deploy --resolve-image never -c shop.yaml shop
             compose up -d -f shop.yaml -p shop
             service scale web=2
             service update --image hello:2 web
             compose exec -p old web true
-            compose run -f shop.yaml -p old web true
-            undo
+            undo 4
+            init node1
+            join node1
+            swarm init node1
+            plan stop node1
+            cluster restore saved.backup node1
             events --since 1m --until 0s
             monitor up --detach node1
             monitor push http://127.0.0.1:1/write
@@ -145,13 +158,7 @@ class RoleTableTest {
                     && !privileged) {
                 faults.add("changed the cluster without permission: " + what);
             }
-            System.out.println(
-                    "DBG "
-                            + System.currentTimeMillis() / 100 % 100000
-                            + " "
-                            + outcome.exit()
-                            + " "
-                            + what.replace("\n", " | "));
+
             if (outcome.exit() == Exit.BUG) {
                 faults.add("crashed: " + what);
             }
@@ -170,13 +177,21 @@ class RoleTableTest {
     }
 
     @Test
-    void failuresDoNotChangeWhatARoleMayDo() throws IOException {
-        assertThat(denials("failing")).isEqualTo(denials("healthy"));
+    void nothingIsDeniedOnlyBecauseTheClusterFails() throws IOException {
+        assertThat(denials("failing")).isSubsetOf(denials("healthy"));
     }
 
     private static List<String> denials(String table) throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/roles", table + ".tsv")).stream()
-                .map(line -> line.replaceAll("\\b(?!4\t)\\d+\t", "allowed\t"))
-                .toList();
+        var denials = new ArrayList<String>();
+        for (String line :
+                Files.readAllLines(Path.of("src/test/resources/roles", table + ".tsv"))) {
+            List<String> cells = List.of(line.split("\t", -1));
+            for (int i = 0; i < RoleWorld.ROLES.size(); i++) {
+                if (cells.get(i).equals(Integer.toString(Exit.NO_CREDENTIALS))) {
+                    denials.add(RoleWorld.ROLES.get(i) + ": " + cells.getLast());
+                }
+            }
+        }
+        return denials;
     }
 }

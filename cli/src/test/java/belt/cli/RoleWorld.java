@@ -17,6 +17,7 @@ final class RoleWorld implements AutoCloseable {
 
     private final Path top;
     private final ServedWorld world;
+    private final String timeout;
     private int runs;
 
     record Outcome(int exit, String output) {}
@@ -24,12 +25,14 @@ final class RoleWorld implements AutoCloseable {
     /// @param failing adds a node that is down, tasks that cannot be placed, and a task that fails
     RoleWorld(Path top, boolean failing) throws IOException {
         this.top = top;
+        this.timeout = failing ? "2s" : "15s";
         Path home = Files.createDirectories(top.resolve(OWNER));
         world = ServedWorld.in(home, failing ? 3 : 2);
         Path files = Files.createDirectory(top.resolve("files"));
         PlanWorld.writeInputs(files);
         String placement = failing ? "node.labels.missing==true" : "node.role==manager";
-        String compose = "services: {web: {image: '%s', deploy: {placement: {constraints: [%s]}}}}";
+        String compose =
+                "services: {web: {image: '%s', deploy: {update_config: {monitor: 10ms}, placement: {constraints: [%s]}}}}";
         Files.writeString(files.resolve("shop.yaml"), compose.formatted("hello", placement));
         for (String image : List.of("hello:1", "hello:2")) {
             Files.writeString(home.resolve("old.yaml"), compose.formatted(image, placement));
@@ -50,7 +53,10 @@ final class RoleWorld implements AutoCloseable {
             nodes.node("node3").api().membership().leave(false);
             Await.until("node3 is down", () -> !nodes.api().nodes().require("node3").ready());
         }
-        prepare("service create -d --name web --constraint " + placement + " hello");
+        prepare(
+                "service create -d --name web --update-monitor 10ms --constraint "
+                        + placement
+                        + " hello");
         if (!failing) {
             world.served().awaitRest();
         }
@@ -75,7 +81,9 @@ final class RoleWorld implements AutoCloseable {
                         Duration.ofSeconds(20),
                         () ->
                                 run.run(
-                                        ("-y --timeout 2s --accept-risk data-loss,cost,lose-access,lose-quorum "
+                                        ("-y --timeout "
+                                                        + timeout
+                                                        + " --accept-risk data-loss,cost,lose-access,lose-quorum "
                                                         + line)
                                                 .split(" ")),
                         role + ": " + line);

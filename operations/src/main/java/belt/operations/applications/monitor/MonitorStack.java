@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
 /// Its random passwords are made once and kept in the cluster's folder.
@@ -132,7 +131,7 @@ public final class MonitorStack {
                         grafana.task().placement().constraints().stream()
                                 .filter(each -> each.startsWith(ON_NODE))
                                 .flatMap(each ->
-                                        Stream.ofNullable(grafana.endpoint())
+                                        Optional.ofNullable(grafana.endpoint()).stream()
                                                 .flatMap(endpoint -> endpoint.ports().stream())
                                                 .map(port ->
                                                         new Location(

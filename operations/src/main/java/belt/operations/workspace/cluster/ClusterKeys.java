@@ -58,6 +58,7 @@ public final class ClusterKeys {
     }
 
     private BeltException notLent() {
+        FolderRole.requireAdmin(cluster, "use the cluster's keys");
         var problem =
                 new BeltException.InvalidInput(
                         OperateProblem.NO_CA,

@@ -132,7 +132,9 @@ public final class ClusterProviders {
                                 around,
                                 limits.parallel(),
                                 limits.timeout()));
-        return cluster.access().writes() ? provider : new ReadOnlyProvider(provider);
+        return cluster.access().writes() && FolderRole.findRestricted(cluster).isEmpty()
+                ? provider
+                : new ReadOnlyProvider(provider, cluster);
     }
 
     /// @throws BeltException.Refused if one of the options came from the cluster and has not been accepted

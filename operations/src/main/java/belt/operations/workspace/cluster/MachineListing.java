@@ -5,6 +5,7 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Inventory;
 import belt.operations.workspace.state.Journal;
+import belt.operations.workspace.state.StateProblem;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -99,6 +100,9 @@ public final class MachineListing {
                     }
                 }
             } catch (BeltException e) {
+                if (e.code() == StateProblem.UNACCEPTED_SETTING) {
+                    out.warnOnce(e.getMessage() + "; see belt cluster update --accept-shared");
+                }
                 out.detail("provider " + name + " could not be asked: " + e.getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

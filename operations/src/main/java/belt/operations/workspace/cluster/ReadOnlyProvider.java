@@ -3,6 +3,7 @@ package belt.operations.workspace.cluster;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Account;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
@@ -24,10 +25,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// A provider for an invocation that only plans: it answers every query and changes nothing.
+/// A provider for an invocation that only plans, or whose operator is no admin: it answers every query and changes nothing.
 ///
 /// @param provider the provider itself
-record ReadOnlyProvider(MachineProvider provider) implements MachineProvider {
+record ReadOnlyProvider(MachineProvider provider, ClusterState cluster) implements MachineProvider {
     @Override
     public ProviderType type() {
         return provider.type();
@@ -159,6 +160,7 @@ record ReadOnlyProvider(MachineProvider provider) implements MachineProvider {
     }
 
     private BeltException refused(String deed) {
+        FolderRole.requireAdmin(cluster, deed);
         return Access.refused(deed + " at provider " + provider.type().name());
     }
 }
