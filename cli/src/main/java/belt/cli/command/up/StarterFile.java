@@ -3,6 +3,7 @@ package belt.cli.command.up;
 import belt.cli.command.Call;
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -18,6 +19,9 @@ import java.util.Optional;
 
 /// Offers to write `belt.yaml` in a directory that has only a compose file.
 final class StarterFile {
+    /// The host's own engine may be too old for BuildKit.
+    private static final String BUILDER_IMAGE = "\n    image: current-engine";
+
     private StarterFile() {}
 
     /// @return empty if there is nothing to offer; with `--plan`, the file that would be written
@@ -33,13 +37,10 @@ final class StarterFile {
                         write(
                                 call,
                                 directory.resolve("belt.yaml"),
-                                new ProjectReader(files, environment)
-                                        .read(List.of())
-                                        .name()
-                                        .replace('.', '-')));
+                                new ProjectReader(files, environment).read(List.of())));
     }
 
-    private static ClusterFile write(Call call, Path path, String cluster) {
+    private static ClusterFile write(Call call, Path path, Compose project) {
         if (!call.workspace().clusters().isEmpty()) {
             throw new BeltException.InvalidInput(
                             FileProblem.UNREADABLE, "there is no belt.yaml in " + path.getParent())
@@ -53,10 +54,12 @@ final class StarterFile {
                 machines:
                   - name: node1
                     role: manager
-                    size: 2gb
+                    size: 2gb%s
                 project: .
                 """
-                        .formatted(cluster);
+                        .formatted(
+                                project.name().replace('.', '-'),
+                                project.builds().isEmpty() ? "" : BUILDER_IMAGE);
         call.out()
                 .say(
                         "This directory has a compose file but no belt.yaml. This one runs it on a local machine:");
