@@ -16,10 +16,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        Io io = io();
-        int exit = Belt.run(args, io);
-        // halt: belt has no shutdown hooks, and libraries' thread pools must not keep it alive
-        Runtime.getRuntime().halt(exit);
+        ProcessExit.now(Belt.run(args, io()));
     }
 
     /// The process's own streams and surroundings.

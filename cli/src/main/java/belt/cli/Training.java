@@ -76,7 +76,9 @@ final class Training {
                     List.of("why", "web.1"),
                     List.of("why", "node1"),
                     List.of("stack", "deploy", "--plan", "--resolve-image", "never", "demo"),
-                    List.of("stack", "deploy", "--detach", "demo"));
+                    List.of("stack", "deploy", "--detach", "demo"),
+                    List.of("compose", "-p", "demo", "up", "-d", "--build"),
+                    List.of("compose", "-p", "demo", "ps"));
 
     private static final String COMPOSE =
             """
@@ -85,6 +87,7 @@ final class Training {
                 build: {context: ., dockerfile_inline: "FROM scratch\\nCOPY . ."}
                 ports: ["8081:80"]
                 environment: {NAME: web}
+                command: httpd -f
                 deploy: {replicas: 2, update_config: {order: start-first}}
             """;
 
@@ -120,6 +123,7 @@ final class Training {
                 if (kind.equals("journey")) {
                     JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE), LIMIT));
                     withManager(directory);
+                    ProcessExit.train();
                 } else if (kind.equals("records")) {
                     records(directory);
                 }

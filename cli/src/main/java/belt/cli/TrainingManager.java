@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.model.ContainerFeatures;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.Credentials;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLServerSocket;
@@ -65,6 +67,12 @@ final class TrainingManager implements AutoCloseable {
                                     {"ID":"t#","ServiceID":"s","Slot":#,"NodeID":"n#","DesiredState":"running","CreatedAt":"2026-01-01T00:00:00Z",
                                      "Spec":{"ContainerSpec":{"Image":"hello"}},"Status":{"State":"running","Timestamp":"2026-01-01T00:00:00.5Z"}}
                                     """));
+
+    private static final Pattern RESOURCE =
+            Pattern.compile("(GET|PUT) /belt/v1/resources/([^/?]+)/?([^?]*).*");
+
+    /// The last resource that was written, by kind.
+    private final Map<String, String> stored = new ConcurrentHashMap<>();
 
     private final SSLServerSocket server;
     private volatile boolean asked;
@@ -121,19 +129,43 @@ final class TrainingManager implements AutoCloseable {
             for (String request = lines.readLine(); request != null; request = lines.readLine()) {
                 long length = readHeaders(lines);
                 asked = true;
-                String body = answer(request);
+                Matcher resource = RESOURCE.matcher(request);
+                String body = resource.matches() ? resources(resource) : answer(request);
                 socket.getOutputStream()
                         .write(
                                 ("HTTP/1.1 200 OK\r\nSwarm: active/manager\r\nContent-Length: "
                                                 + body.length()
                                                 + "\r\n\r\n")
                                         .getBytes(StandardCharsets.UTF_8));
-                skipBody(lines, length); // an upload waits for the head
+                if (resource.matches() && resource.group(1).equals("PUT")) {
+                    store(resource, lines, length);
+                } else {
+                    skipBody(lines, length); // an upload waits for the head
+                }
                 socket.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             // the command has ended
         }
+    }
+
+    private String resources(Matcher request) {
+        return request.group(1).equals("GET")
+                ? "[" + stored.getOrDefault(request.group(2), "") + "]"
+                : "{}";
+    }
+
+    private void store(Matcher request, BufferedReader in, long length) throws IOException {
+        var body = new StringBuilder();
+        while (body.length() < length) {
+            body.append((char) in.read());
+        }
+        String metadata =
+                """
+                "Name":"%s","Version":1,"CreatedAt":"2026-01-01T00:00:00Z","UpdatedAt":"2026-01-01T00:00:00Z",
+                """
+                        .formatted(request.group(3));
+        stored.put(request.group(2), body.insert(1, metadata).toString());
     }
 
     /// @return the length of the body; negative if it is chunked
@@ -178,6 +210,11 @@ final class TrainingManager implements AutoCloseable {
         }
         if (request.startsWith("POST /belt/v1/images/volumes")) {
             return "{\"Volumes\":[]}\n";
+        }
+        if (request.startsWith("GET /belt/v1/container-features ")) {
+            return "{\"Features\":[\""
+                    + String.join("\",\"", ContainerFeatures.CURRENT.supported())
+                    + "\"]}";
         }
         if (request.startsWith("POST /belt/v1/images/")) {
             return BUILT;

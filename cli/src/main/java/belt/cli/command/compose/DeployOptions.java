@@ -79,17 +79,22 @@ final class DeployOptions {
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
     Deployment plan(Call call, ProjectOptions project, List<String> targets, boolean recreate)
             throws InterruptedException {
-        Compose compose = project.read(call, targets);
-        compose.notices().forEach(call.out()::warn);
-        if (compose.services().isEmpty()) {
-            throw new BeltException.InvalidInput(
-                            CliProblem.BAD_ARGUMENTS,
-                            "no service is selected: all have profiles that are not enabled")
-                    .withRemedy("belt compose up --profile NAME");
+        Compose compose;
+        StackSpec spec;
+        ClusterClient manager;
+        try (var connection = new EarlyConnection(call)) {
+            compose = project.read(call, targets);
+            compose.notices().forEach(call.out()::warn);
+            if (compose.services().isEmpty()) {
+                throw new BeltException.InvalidInput(
+                                CliProblem.BAD_ARGUMENTS,
+                                "no service is selected: all have profiles that are not enabled")
+                        .withRemedy("belt compose up --profile NAME");
+            }
+            spec = ProjectConverter.convert(compose.name(), compose, call.io().environment());
+            spec.source().notices().forEach(call.out()::warn);
+            manager = connection.await();
         }
-        StackSpec spec = ProjectConverter.convert(compose.name(), compose, call.io().environment());
-        spec.source().notices().forEach(call.out()::warn);
-        ClusterClient manager = call.apis().manager().client();
         LiveStack live = LiveStack.of(manager);
         if (project.isNamedAfterDirectory(call)) {
             FormerStack.requireNone(spec, live);

@@ -1,9 +1,9 @@
 package belt.core.codec;
 
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Turns records into Protocol Buffers' wire format and back. A component's field number is its position, so the rule of
@@ -25,7 +25,10 @@ public final class RecordCodec<T> {
 
     private final Class<T> type;
     private final Field[] fields;
-    private final MethodHandle constructor;
+
+    /// Not a method handle: adapting one to an array of arguments generates several classes per component, which slows down the CLI.
+    private final Constructor<T> constructor;
+
     private volatile @Nullable T empty;
 
     private RecordCodec(Class<T> type) {
@@ -46,10 +49,8 @@ public final class RecordCodec<T> {
                                 components[i],
                                 lookup.unreflect(components[i].getAccessor()));
             }
-            constructor =
-                    lookup.findConstructor(type, MethodType.methodType(void.class, types))
-                            .asSpreader(Object[].class, components.length)
-                            .asType(MethodType.methodType(Object.class, Object[].class));
+            constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type + " cannot be read by reflection", e);
         }
@@ -113,12 +114,15 @@ public final class RecordCodec<T> {
             values[i] = fields[i].finish(values[i]);
         }
         try {
-            return type.cast((Object) constructor.invokeExact(values));
-        } catch (MalformedException e) {
-            throw e;
-        } catch (Throwable e) { // a record's own validation, or a component of the wrong form
-            throw new MalformedException(
-                    type.getSimpleName() + " refused what was read: " + e.getMessage(), e);
+            return constructor.newInstance(values);
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
+            // a record's own validation, or a component of the wrong form
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw cause instanceof MalformedException malformed
+                    ? malformed
+                    : new MalformedException(
+                            type.getSimpleName() + " refused what was read: " + cause.getMessage(),
+                            cause);
         }
     }
 }

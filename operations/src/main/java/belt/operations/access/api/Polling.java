@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Asks a cluster again and again until something holds, for as long as `--timeout` allows. Managers that elect a leader or
 /// restart are waited for, and slow ones are asked less often, so that they have time for the work itself.
 public final class Polling {
+    private static final Duration FIRST_INTERVAL = Duration.ofMillis(40);
     private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
 
@@ -38,6 +39,7 @@ public final class Polling {
         Deadline deadline = Deadline.in(timeout);
         Deadline dead = Deadline.in(ApiWaits.STANDSTILL);
         Deadline quiet = Deadline.in(MAX_INTERVAL);
+        long started = System.nanoTime();
         long took;
         do {
             stop.check();
@@ -63,10 +65,14 @@ public final class Polling {
                 }
             }
             took = System.nanoTime() - begun;
-        } while (deadline.pause(
-                Duration.ofNanos(
-                        Math.clamp(2 * took, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos()))));
+        } while (deadline.pause(interval(System.nanoTime() - started, took)));
         return false;
+    }
+
+    /// Short waits poll more often, so that polling adds only a small fraction to them.
+    private static Duration interval(long waitedNanos, long attemptNanos) {
+        long least = Math.clamp(waitedNanos / 20, FIRST_INTERVAL.toNanos(), MIN_INTERVAL.toNanos());
+        return Duration.ofNanos(Math.clamp(2 * attemptNanos, least, MAX_INTERVAL.toNanos()));
     }
 
     /// As {@link #until}.
