@@ -50,6 +50,7 @@ final class NodePlanner {
                                     NodePaths.DOCKER_SOURCE,
                                     NodePaths.MUSL_JAVA,
                                     NodePaths.NFT,
+                                    NodePaths.DNSMASQ,
                                     NodePaths.FOUND,
                                     NodePaths.MODULES,
                                     NodePaths.NEEDRESTART_DIR,
@@ -251,6 +252,7 @@ final class NodePlanner {
         // another configuration may be one that the installed version cannot read
         NodeBundle bundle = edited ? offered : installedOr(offered);
         if (!bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()))) {
+            installDnsmasq();
             installBundle(bundle);
         }
         if (!facts.beltd().current().equals(bundle.version())) {
@@ -329,6 +331,15 @@ final class NodePlanner {
 
     private Optional<PackageManager> packageManager() {
         return PackageManager.find(facts.system().packageManager());
+    }
+
+    /// Only together with a bundle, so that a node without a package source does not try again in every run.
+    private void installDnsmasq() {
+        if (!facts.files().containsKey(NodePaths.DNSMASQ)) {
+            packageManager()
+                    .map(each -> new Step.InstallDnsmasq(each.program(), each.dnsmasq()))
+                    .ifPresent(steps::add);
+        }
     }
 
     /// Most systems have the programs of iproute2 and lack nft.

@@ -3,6 +3,10 @@
 # Removes what any version of beltd has made in the kernel, by the names of docs/design/contracts.md. beltd leaves it
 # there when it ends, so that tasks outlive it.
 exec 2>/dev/null # a node may lack each of these programs
+for file in /run/belt/names/*/*/pid; do
+    read -r pid <"$file" && grep -qF "${file%pid}config" "/proc/$pid/cmdline" && kill "$pid"
+done
+rm -rf /run/belt/names
 ip -o link show |
     sed -nE 's/^[0-9]+: (belt(0|wg|probe|-sites)|bvx[0-9]+|b[ct][a-z0-9]{12})[@:].*/\1/p' |
     while read -r link; do ip link del "$link"; done

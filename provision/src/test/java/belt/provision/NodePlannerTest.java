@@ -66,6 +66,7 @@ class NodePlannerTest {
                         "start dockerd under belt's supervisor",
                         "wait for /run/docker.sock",
                         "install iproute2, nftables",
+                        "install dnsmasq-base",
                         "install the node bundle 1.0",
                         "point /opt/belt/current to 1.0",
                         "write /etc/belt/beltd.yaml (0644)",
@@ -88,6 +89,7 @@ class NodePlannerTest {
                         "start and enable docker",
                         "wait for /run/docker.sock",
                         "install iproute2, nftables",
+                        "install dnsmasq-base",
                         "install the node bundle 1.0",
                         "point /opt/belt/current to 1.0",
                         "write /etc/belt/beltd.yaml (0644)",
@@ -184,6 +186,7 @@ class NodePlannerTest {
         Plan plan = plan(facts);
         String applied = "";
         facts.file(NodePaths.NFT, "a program", 0755);
+        facts.file(NodePaths.DNSMASQ, "a program", 0755);
         for (Step step : plan.steps()) {
             switch (step) {
                 case Step.WriteFile(String path, String content, int mode) -> {

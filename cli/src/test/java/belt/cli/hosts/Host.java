@@ -73,7 +73,7 @@ public final class Host {
         this.name = name;
         this.address = address;
         this.daemon = daemon;
-        for (String program : new String[] {"/bin/tar", "/usr/sbin/nft"}) {
+        for (String program : new String[] {"/bin/tar", "/usr/sbin/nft", "/usr/sbin/dnsmasq"}) {
             files.put(program, new File("755", Optional.of("")));
         }
     }

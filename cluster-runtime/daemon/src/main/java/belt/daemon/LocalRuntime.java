@@ -134,6 +134,7 @@ final class LocalRuntime implements NodeHost {
         return new NodeNetworks(
                 Host.own(hostname, addresses::dataPath, config.site()),
                 config.stateDir().resolve("agent").resolve("networks"),
+                config.runDir().resolve("names"),
                 tunnelKeys,
                 engine,
                 forwarder,

@@ -314,6 +314,7 @@ final class SshFarm {
                 }
                 engine |= script.contains("docker.io");
                 files.put("/usr/sbin/nft", "755 x");
+                files.put("/usr/sbin/dnsmasq", "755 x");
             } else if (script.contains("/etc/belt/supervise start")) {
                 engineRuns |= script.contains("dockerd");
                 if (script.contains("beltd") && !beltdRuns) {

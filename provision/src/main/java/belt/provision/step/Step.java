@@ -51,6 +51,16 @@ public sealed interface Step {
         }
     }
 
+    /// dnsmasq. If it cannot be installed, tasks resolve no names while beltd is stopped.
+    ///
+    /// @param manager its program, see {@link belt.provision.system.PackageManager}
+    record InstallDnsmasq(String manager, String packageName) implements Step {
+        @Override
+        public String summary() {
+            return "install " + packageName;
+        }
+    }
+
     /// Docker's buildx. If it cannot be installed, the node builds with the classic builder only.
     ///
     /// @param manager its program, see {@link belt.provision.system.PackageManager}

@@ -127,7 +127,22 @@ public final class StepRunner {
             case Step.InstallPackages s ->
                     script(session, s, StepScripts.install(s), PACKAGES, reporter);
             case Step.InstallBuildx s -> {
-                return buildx(session, s, reporter);
+                return installOptional(
+                        session,
+                        s,
+                        s.manager(),
+                        s.packageName(),
+                        "cannot build with BuildKit",
+                        reporter);
+            }
+            case Step.InstallDnsmasq s -> {
+                return installOptional(
+                        session,
+                        s,
+                        s.manager(),
+                        s.packageName(),
+                        "cannot resolve names for tasks while beltd restarts",
+                        reporter);
             }
             case Step.InstallNetworkTools s -> {
                 return installNetworkTools(session, s, reporter);
@@ -175,18 +190,25 @@ public final class StepRunner {
         }
     }
 
-    private static List<String> buildx(
-            SshSession session, Step.InstallBuildx step, Reporter reporter)
+    private static List<String> installOptional(
+            SshSession session,
+            Step step,
+            String manager,
+            String packageName,
+            String consequence,
+            Reporter reporter)
             throws InterruptedException {
-        var install = new Step.InstallPackages(step.manager(), List.of(step.packageName()), false);
+        var install = new Step.InstallPackages(manager, List.of(packageName), false);
         try {
             script(session, step, StepScripts.install(install), PACKAGES, reporter);
             return List.of();
         } catch (BeltException.OperationFailed _) {
             return List.of(
                     session.target().node()
-                            + " cannot build with BuildKit, because the package "
-                            + step.packageName()
+                            + " "
+                            + consequence
+                            + ", because the package "
+                            + packageName
                             + " could not be installed");
         }
     }

@@ -56,6 +56,9 @@ public final class NodePaths {
     /// Without it a node has none of the cluster's networks.
     public static final String NFT = "/usr/sbin/nft";
 
+    /// Resolves names for tasks while beltd is stopped.
+    public static final String DNSMASQ = "/usr/sbin/dnsmasq";
+
     /// The engine's default socket, which Docker clients use. While beltd runs, beltd listens there.
     public static final String DOCKER_SOCKET = "/run/docker.sock";
 

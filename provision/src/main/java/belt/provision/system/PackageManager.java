@@ -44,6 +44,11 @@ public enum PackageManager {
         };
     }
 
+    /// The package with the program dnsmasq. Debian's package `dnsmasq` would also start a service.
+    public String dnsmasq() {
+        return this == APT ? "dnsmasq-base" : "dnsmasq";
+    }
+
     /// Whether packages come with those that they only recommend. Managers without such an option decide by their
     /// configuration.
     public enum Recommended {

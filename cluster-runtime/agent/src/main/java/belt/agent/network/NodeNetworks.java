@@ -28,6 +28,7 @@ import belt.overlay.lookup.AddressLookups;
 import belt.overlay.lookup.HeldEndpoints;
 import belt.overlay.names.NameIndex;
 import belt.overlay.names.NameServer;
+import belt.overlay.names.NameStandby;
 import belt.overlay.peers.PeerWatch;
 import belt.overlay.peers.PingTargets;
 import belt.overlay.table.NetworkTable;
@@ -46,6 +47,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +71,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final TunnelKeys tunnelKeys;
     private final @Nullable EngineMirror engine;
     private final PublishedPorts ports;
-    private final TaskResolvers resolvers = new TaskResolvers();
+    private final TaskResolvers resolvers;
     private final NameIndex index = new NameIndex();
     private final NameServer names;
+    private final NameStandby standby;
+    private final StandbyUpdates standbyUpdates;
     private final KernelNetworks kernel;
     private final NodeDiagnosis diagnosis;
     private final PeerWatch peers;
@@ -87,11 +91,13 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final AtomicBoolean prunePlanned = new AtomicBoolean();
 
     /// @param file where the table is saved
+    /// @param standbyDirectory for the files of the standby name servers
     /// @param tunnelKeys for encrypted networks
     /// @param engine null on a node without one
     public NodeNetworks(
             Host host,
             Path file,
+            Path standbyDirectory,
             TunnelKeys tunnelKeys,
             @Nullable DockerEngine engine,
             IngressForwarder forwarder,
@@ -100,6 +106,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.timer = timer;
         this.file = new TableFile(file);
         this.nameDirectory = file.toAbsolutePath().resolveSibling("names");
+        this.resolvers = new TaskResolvers(file.resolveSibling("resolvers"));
         this.tunnelKeys = tunnelKeys;
         this.engine = engine == null ? null : new EngineMirror(engine.networks());
         this.ports = new PublishedPorts(forwarder);
@@ -107,14 +114,47 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.lookups = new AddressLookups(host, this::isTold, directory);
         this.names = new NameServer(index, directory, resolvers, new SplittableRandom());
         this.kernel = new KernelNetworks(host, ports::isOurs, tunnelKeys, new Names());
-        this.diagnosis = new NodeDiagnosis(host, kernel);
+        this.standby =
+                new NameStandby(
+                        host, NameStandby.DNSMASQ, standbyDirectory, index, resolvers, kernel);
+        this.standbyUpdates = new StandbyUpdates(standby, this::nameClients, timer);
+        this.diagnosis = new NodeDiagnosis(host, kernel, standby::problem);
         this.peers = new PeerWatch(host, this::pingTargets, this::avoid);
         forwarder.onRegained(
                 (port, protocol) -> kernel.recheck(List.of(new PortKey(port, protocol))));
-        this.file.read().ifPresent(this::take);
+        this.file.read().ifPresent(this::restore);
         peers.start();
         lookups.start();
         planPath();
+    }
+
+    private void restore(NetworkUpdate saved) {
+        resolvers.load(
+                saved.endpoints().stream()
+                        .map(each -> each.key().id())
+                        .collect(Collectors.toSet()));
+        take(saved);
+    }
+
+    private List<NameStandby.Clients> nameClients() {
+        lock.lock();
+        try {
+            return table.networks().stream().map(each -> nameClients(each.network())).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Only processes query the gateway of the ingress network.
+    private NameStandby.Clients nameClients(Network network) {
+        String own = host.address();
+        return new NameStandby.Clients(
+                network,
+                table.endpoints(network.id()).stream()
+                        .filter(each -> each.host().equals(own))
+                        .filter(each ->
+                                !network.spec().ingress() || resolvers.isProcess(each.key().id()))
+                        .toList());
     }
 
     private boolean isTold(String network, String address) {
@@ -162,12 +202,16 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
                     EXPIRY_ROUND,
                     () -> Thread.ofVirtual().name("expire endpoints").start(this::expire));
         }
+        planSave();
+        if (update.full() || !update.removedNetworks().isEmpty()) {
+            planPrune(Duration.ZERO);
+        }
+    }
+
+    private void planSave() {
         if (savePlanned.compareAndSet(false, true)) {
             timer.after(
                     SAVE_DELAY, () -> Thread.ofVirtual().name("save networks").start(this::save));
-        }
-        if (update.full() || !update.removedNetworks().isEmpty()) {
-            planPrune(Duration.ZERO);
         }
     }
 
@@ -219,7 +263,14 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
                             .filter(NetworkDelivery::partial)
                             .map(NetworkDelivery::network)
                             .toList();
-            return kernel.apply(overlays(update)).thenRun(() -> lookups.applied(partial));
+            if (update.full()) {
+                standbyUpdates.start();
+            }
+            return kernel.apply(overlays(update))
+                    .thenRun(() -> {
+                        lookups.applied(partial);
+                        standbyUpdates.changed();
+                    });
         } finally {
             lock.unlock();
         }
@@ -237,6 +288,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private void save() {
         savePlanned.set(false);
         file.write(all());
+        resolvers.save();
     }
 
     private NetworkUpdate all() {
@@ -255,6 +307,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         if (!Deadline.in(LEAVING).await(Duration.ofMillis(20), removed::isDone)) {
             LOG.warn("the cluster's networks were not removed within {}", LEAVING);
         }
+        standbyUpdates.update();
     }
 
     // ---- the engine's side ----
@@ -397,7 +450,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
 
             @Override
             public void nameServers(String task, List<String> addresses) {
-                resolvers.put(task, addresses);
+                putNameServers(task, true, addresses);
             }
 
             @Override
@@ -433,6 +486,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private void avoid(Set<Peer> silent) {
         index.avoid(silent);
         kernel.avoid(silent);
+        standbyUpdates.changed();
     }
 
     private void planPath() {
@@ -568,12 +622,31 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
 
     @Override
     public void nameServers(TaskId task, List<String> addresses) {
-        resolvers.put(task.value(), addresses);
+        putNameServers(task.value(), false, addresses);
+    }
+
+    private void putNameServers(String task, boolean process, List<String> addresses) {
+        if (resolvers.put(task, process, addresses)) {
+            planSave();
+            standbyUpdates.changed();
+        }
+    }
+
+    private void handOverNames() {
+        standbyUpdates.update();
+        try {
+            if (standby.handOver()) {
+                names.drain();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
     public void close() {
         save();
+        handOverNames();
         peers.close();
         lookups.close();
         kernel.close();

@@ -1,42 +1,100 @@
 package belt.agent.network;
 
+import belt.core.AtomicFile;
+import belt.core.FileFailure;
 import belt.net.Cidr;
 import belt.overlay.names.ResolverFile;
 import belt.overlay.names.Upstreams;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// The name servers of tasks' specs, or the node's if the spec has none.
+/// The name servers of tasks' specs, or the node's if the spec has none. They are saved, because a new beltd answers queries before it has
+/// adopted its tasks.
 final class TaskResolvers implements Upstreams {
-    private final Map<String, List<InetAddress>> servers = new ConcurrentHashMap<>();
+    private static final Logger LOG = LoggerFactory.getLogger(TaskResolvers.class);
+    private static final String PROCESS = "process";
 
-    void put(String endpoint, List<String> addresses) {
-        var parsed = new ArrayList<InetAddress>();
-        for (String address : addresses) {
-            if (Cidr.find(address).isPresent()) { // avoids a DNS look-up
-                try {
-                    parsed.add(InetAddress.getByName(address));
-                } catch (UnknownHostException e) {
-                    throw new IllegalStateException(address, e);
-                }
-            }
-        }
-        if (!parsed.isEmpty()) {
-            servers.put(endpoint, List.copyOf(parsed));
-        }
+    private record Settings(boolean process, List<InetAddress> servers) {}
+
+    private final Path file;
+    private final Map<String, Settings> tasks = new ConcurrentHashMap<>();
+
+    /// @param file a line for each task: its id, `process` or `container`, and its name servers
+    TaskResolvers(Path file) {
+        this.file = file;
+    }
+
+    /// @return whether anything changed
+    boolean put(String endpoint, boolean process, List<String> addresses) {
+        var settings =
+                new Settings(
+                        process,
+                        addresses.stream()
+                                .filter(address ->
+                                        !address.contains("/") && Cidr.find(address).isPresent())
+                                .map(InetAddress::ofLiteral)
+                                .toList());
+        return (process || !settings.servers().isEmpty())
+                && !settings.equals(tasks.put(endpoint, settings));
     }
 
     void forget(String endpoint) {
-        servers.remove(endpoint);
+        tasks.remove(endpoint);
+    }
+
+    boolean isProcess(String endpoint) {
+        Settings own = tasks.get(endpoint);
+        return own != null && own.process();
     }
 
     @Override
     public List<InetAddress> of(String endpoint) {
-        List<InetAddress> own = servers.get(endpoint);
-        return own == null ? ResolverFile.HOST.of(endpoint) : own;
+        Settings own = tasks.get(endpoint);
+        return own == null || own.servers().isEmpty()
+                ? ResolverFile.HOST.of(endpoint)
+                : own.servers();
+    }
+
+    /// Restores the settings of these endpoints.
+    void load(Set<String> endpoints) {
+        try {
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                List<String> words = List.of(line.split(" "));
+                if (words.size() >= 2 && endpoints.contains(words.getFirst())) {
+                    put(
+                            words.getFirst(),
+                            words.get(1).equals(PROCESS),
+                            words.subList(2, words.size()));
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot use {}: {}", file, FileFailure.reason(e));
+        }
+    }
+
+    void save() {
+        var text = new StringBuilder();
+        tasks.forEach((task, settings) -> {
+            text.append(task).append(' ').append(settings.process() ? PROCESS : "container");
+            settings.servers().forEach(server -> text.append(' ').append(server.getHostAddress()));
+            text.append('\n');
+        });
+        try {
+            if (text.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                AtomicFile.of(file).withoutSync().write(text.toString());
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot write {}: {}", file, FileFailure.reason(e));
+        }
     }
 }

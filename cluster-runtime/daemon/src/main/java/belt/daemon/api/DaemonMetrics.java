@@ -101,6 +101,10 @@ public record DaemonMetrics(
                         "belt_network_silent_nodes",
                         "Nodes whose tasks have stopped answering this node.")
                 .value(networks.silentNodes());
+        text.gauge(
+                        "belt_network_name_standby_failed",
+                        "1 if some names would not resolve while beltd is stopped.")
+                .value(networks.nameStandbyProblem().isEmpty() ? 0 : 1);
         text.counter(
                         "belt_network_path_probes_total",
                         "Pings to tasks on other nodes, one every half minute.")

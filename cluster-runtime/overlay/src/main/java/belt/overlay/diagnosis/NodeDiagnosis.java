@@ -9,6 +9,7 @@ import belt.overlay.names.ResolverFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// A node's answers to `belt doctor`.
 public final class NodeDiagnosis {
@@ -17,8 +18,10 @@ public final class NodeDiagnosis {
     private final PathProbe probe;
     private final WayProbe ways;
     private final PathWatch paths;
+    private final Supplier<String> standbyProblem;
 
-    public NodeDiagnosis(Host host, KernelNetworks kernel) {
+    public NodeDiagnosis(Host host, KernelNetworks kernel, Supplier<String> standbyProblem) {
+        this.standbyProblem = standbyProblem;
         this.host = host;
         this.kernel = kernel;
         this.probe = new PathProbe(host);
@@ -65,6 +68,11 @@ public final class NodeDiagnosis {
     /// As {@link KernelNetworks#silentNodes}.
     public long silentNodes() {
         return kernel.silentNodes();
+    }
+
+    /// Why some names would not resolve while beltd is stopped; empty if all would.
+    public String nameStandbyProblem() {
+        return standbyProblem.get();
     }
 
     public PathWatch paths() {

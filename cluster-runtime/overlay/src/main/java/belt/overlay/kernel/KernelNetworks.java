@@ -9,6 +9,7 @@ import belt.overlay.desired.DesiredState;
 import belt.overlay.desired.PortGuard;
 import belt.overlay.host.Host;
 import belt.overlay.host.OverlayProblem;
+import belt.overlay.names.NameStandby;
 import belt.overlay.table.NetworkTable.PortKey;
 import belt.overlay.table.Peer;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// The cluster's networks in this node's kernel. One thread is the only writer: it applies all pending updates
 /// together, and changes only the affected entries. Every half minute, and after a failure, it compares the kernel with
 /// the desired state, and repairs differences. Closing leaves the kernel's state.
-public final class KernelNetworks implements TaskNetworks, AutoCloseable {
+public final class KernelNetworks implements TaskNetworks, NameStandby.Uplinks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelNetworks.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -146,6 +147,22 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
         call(() -> {
             tasks.leave(task);
             return task;
+        });
+    }
+
+    @Override
+    public void openUplink(String network) throws InterruptedException {
+        call(() -> {
+            tasks.openUplink(network);
+            return network;
+        });
+    }
+
+    @Override
+    public void closeUplink(String network) throws InterruptedException {
+        call(() -> {
+            tasks.closeUplink(network);
+            return network;
         });
     }
 

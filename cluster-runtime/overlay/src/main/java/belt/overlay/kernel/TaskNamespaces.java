@@ -156,6 +156,27 @@ final class TaskNamespaces {
             requireFree(port, others);
         }
         var link = new HostLink(name, HostLink.freeAddress(others), task.ports());
+        connect(place, link);
+        host.batch(
+                place,
+                "ip",
+                List.of(
+                        "route add default via " + HostLink.NODE_ADDRESS + " dev out0 metric 100",
+                        "rule add from " + link.address() + " lookup " + OWN_ROUTES));
+        answerHostPortsAtTheNode(place, task.ports());
+        host.in(
+                Host.NODE,
+                () -> {
+                    // 127.0.0.1 reaches host ports; a rule blocks access to 127.0.0.1 from tasks
+                    Sysctl.own().set("net.ipv4.conf." + name + ".route_localnet", "1");
+                    Sysctl.own().set("net.ipv4.conf." + name + ".rp_filter", "0");
+                    return name;
+                });
+        ports.write();
+    }
+
+    private void connect(String place, HostLink link) throws InterruptedException {
+        String name = link.name();
         String node = HostLink.NODE_ADDRESS;
         host.batch(
                 Host.NODE,
@@ -171,18 +192,25 @@ final class TaskNamespaces {
                 List.of(
                         "addr add " + link.address() + " peer " + node + "/32 dev out0",
                         "link set dev out0 up",
-                        "route add default via " + node + " dev out0 metric 100",
-                        "route add default via " + node + " dev out0 table " + OWN_ROUTES,
-                        "rule add from " + link.address() + " lookup " + OWN_ROUTES));
-        answerHostPortsAtTheNode(place, task.ports());
-        host.in(
-                Host.NODE,
-                () -> {
-                    // 127.0.0.1 reaches host ports; a rule blocks access to 127.0.0.1 from tasks
-                    Sysctl.own().set("net.ipv4.conf." + name + ".route_localnet", "1");
-                    Sysctl.own().set("net.ipv4.conf." + name + ".rp_filter", "0");
-                    return name;
-                });
+                        "route add default via " + node + " dev out0 table " + OWN_ROUTES));
+    }
+
+    /// Gives a network's namespace an `out0` too. Only DNS queries of its unprivileged processes are routed there.
+    void openUplink(String network) throws InterruptedException {
+        String place = host.place(network);
+        if (host.command(place, "ip", "link", "show", "dev", "out0").run().out().contains(READY)) {
+            return;
+        }
+        host.command(Host.NODE, "ip", "link", "del", "dev", link(network)).run();
+        host.command(place, "ip", "rule", "del", "lookup", OWN_ROUTES).run();
+        connect(place, new HostLink(link(network), HostLink.freeAddress(ports.links()), List.of()));
+        run(place, "ip rule add iif lo uidrange 1-65534 dport 53 lookup " + OWN_ROUTES);
+        ports.write();
+        host.batch(place, "ip", List.of("link set dev out0 alias \"" + READY + "\""));
+    }
+
+    void closeUplink(String network) throws InterruptedException {
+        host.command(Host.NODE, "ip", "link", "del", "dev", link(network)).run();
         ports.write();
     }
 

@@ -72,7 +72,7 @@ final class Answers {
     }
 
     /// A name is looked up on each network, or on one network if that is the suffix after the last dot.
-    private Found find(String name, Asker asker) {
+    Found find(String name, Asker asker) {
         Found found = Found.NOTHING;
         for (Scope network : asker.networks()) {
             found = found.or(find(network, name, asker));

@@ -240,6 +240,22 @@ public final class NameIndex {
         }
     }
 
+    /// All names that {@link #find} knows on a network.
+    List<String> names(String network) {
+        lock.readLock().lock();
+        try {
+            var names = new ArrayList<String>();
+            for (NetworkService service : table.services(network)) {
+                names.addAll(service.names());
+                service.names().forEach(name -> names.add("tasks." + name));
+            }
+            table.endpoints(network).forEach(endpoint -> names.addAll(endpoint.names()));
+            return names;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     private static String afterTasks(String name) {
         return name.regionMatches(true, 0, "tasks.", 0, 6) ? name.substring(6) : "";
     }

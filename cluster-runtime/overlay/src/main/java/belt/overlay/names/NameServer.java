@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ public final class NameServer implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 65_535;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RELEASE = Duration.ofSeconds(5);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(100);
     private static final int IDLE_MILLIS = 10_000;
 
     private final NameIndex index;
@@ -50,6 +53,7 @@ public final class NameServer implements AutoCloseable {
     private final Upstreams upstreams;
     private final Forwarder forwarder;
     private final int port;
+    private final AtomicInteger active = new AtomicInteger();
     private final ConcurrentHashMap<String, List<Closeable>> sockets = new ConcurrentHashMap<>();
 
     public NameServer(
@@ -143,18 +147,16 @@ public final class NameServer implements AutoCloseable {
             }
             byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
             var from = (InetSocketAddress) packet.getSocketAddress();
-            Thread.ofVirtual()
-                    .name("name query")
-                    .start(() -> {
-                        byte[] answer = answer(network, from.getAddress(), query, false);
-                        try {
-                            if (answer.length > 0) {
-                                socket.send(new DatagramPacket(answer, answer.length, from));
-                            }
-                        } catch (IOException e) {
-                            LOG.debug("cannot send a response to {}: {}", from, e.toString());
-                        }
-                    });
+            handle(() -> {
+                byte[] answer = answer(network, from.getAddress(), query, false);
+                try {
+                    if (answer.length > 0) {
+                        socket.send(new DatagramPacket(answer, answer.length, from));
+                    }
+                } catch (IOException e) {
+                    LOG.debug("cannot send a response to {}: {}", from, e.toString());
+                }
+            });
         }
     }
 
@@ -162,11 +164,31 @@ public final class NameServer implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket client = server.accept();
-                Thread.ofVirtual().name("name query").start(() -> serveStream(network, client));
+                handle(() -> serveStream(network, client));
             } catch (IOException e) {
                 logUnlessClosed(server.isClosed(), network, e);
             }
         }
+    }
+
+    private void handle(Runnable query) {
+        active.incrementAndGet();
+        Thread.ofVirtual()
+                .name("name query")
+                .start(() -> {
+                    try {
+                        query.run();
+                    } finally {
+                        active.decrementAndGet();
+                    }
+                });
+    }
+
+    /// Waits a few seconds at most for queries in progress, once new ones go elsewhere.
+    public void drain() throws InterruptedException {
+        Deadline deadline = Deadline.in(DRAIN_TIMEOUT);
+        deadline.pause(DRAIN_POLL); // queries in the sockets' buffers are not counted yet
+        deadline.await(DRAIN_POLL, () -> active.get() == 0);
     }
 
     private static void logUnlessClosed(boolean closed, String network, IOException e) {

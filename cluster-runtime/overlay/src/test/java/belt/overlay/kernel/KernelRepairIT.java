@@ -113,7 +113,7 @@ class KernelRepairIT {
     @Test
     void aServicesWayIsReadBack() throws Exception {
         KernelNetworks first = cluster.networks.getFirst();
-        var diagnosis = new NodeDiagnosis(TwoNodes.host(1), first);
+        var diagnosis = new NodeDiagnosis(TwoNodes.host(1), first, () -> "");
         ServiceForwarding whole = diagnosis.forwarding(Tables.WEB);
         assertThat(states(whole)).containsOnly(State.PRESENT);
         assertThat(whole.networks()).allSatisfy(each -> assertThat(each.faults()).isEmpty());

@@ -34,6 +34,7 @@ final class BasePackages {
                     "adduser",
                     "xz-utils",
                     "conntrack",
+                    "dnsmasq-base",
                     "wireguard-go",
                     "wireguard-tools",
                     "ethtool",

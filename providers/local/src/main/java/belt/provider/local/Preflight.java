@@ -103,7 +103,12 @@ record Preflight(Path host) {
 
     private void packages(List<Missing> missing) {
         if (DebianPackages.areIn(host)) {
+            int before = missing.size();
             packages(missing, BasePackages.REQUIRED);
+            if (missing.size()
+                    > before) { // installed with the others, but never a reason to refuse
+                packages(missing, List.of("dnsmasq-base"));
+            }
         } else if (!hasDebootstrap()) {
             missing.add(
                     new Missing(

@@ -1,0 +1,260 @@
+package belt.overlay.names;
+
+import belt.api.NetworkMessage.Endpoint;
+import belt.core.BeltException;
+import belt.model.Network;
+import belt.overlay.host.Host;
+import belt.overlay.host.OverlayProblem;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps dnsmasq processes ready to answer while the {@link NameServer} is not listening: in each network's namespace, one for each
+/// {@link StandbyView} of the local tasks. A failure here never affects the name server.
+///
+/// The lock serializes updates and the handover.
+public final class NameStandby {
+    /// Where all supported distributions install the program.
+    public static final Path DNSMASQ = Path.of("/usr/sbin/dnsmasq");
+
+    private static final Logger LOG = LoggerFactory.getLogger(NameStandby.class);
+
+    /// Links from the namespaces of networks to external name servers.
+    public interface Uplinks {
+        /// Idempotent, as is {@link #closeUplink}.
+        void openUplink(String network) throws InterruptedException;
+
+        void closeUplink(String network) throws InterruptedException;
+    }
+
+    /// A network and the local endpoints that may query its gateway.
+    public record Clients(Network network, List<Endpoint> endpoints) {}
+
+    private record Installed(StandbyRules rules, boolean uplink) {}
+
+    private final Host host;
+    private final Path program;
+    private final Path directory;
+    private final NameIndex index;
+    private final Upstreams upstreams;
+    private final Uplinks uplinks;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<String, Installed> installed = new HashMap<>();
+    private boolean handedOver;
+    private volatile String problem = "";
+
+    /// @param directory for the processes' files; all users must be able to reach it
+    public NameStandby(
+            Host host,
+            Path program,
+            Path directory,
+            NameIndex index,
+            Upstreams upstreams,
+            Uplinks uplinks) {
+        this.host = host;
+        this.program = program;
+        this.directory = directory.toAbsolutePath();
+        this.index = index;
+        this.upstreams = upstreams;
+        this.uplinks = uplinks;
+    }
+
+    /// Why some names would not resolve without beltd; empty if all would.
+    public String problem() {
+        return problem;
+    }
+
+    /// Starts, reloads and stops processes to match the index. Failures are reported by {@link #problem}.
+    ///
+    /// @param source read under the lock, so that an older state never replaces a newer one
+    public void update(Supplier<List<Clients>> source) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (!handedOver) {
+                report(reconcile(source.get()));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Set<String> reconcile(List<Clients> all) throws InterruptedException {
+        var problems = new TreeSet<String>();
+        var wanted = new HashSet<Path>();
+        for (Clients clients : all) {
+            String network = clients.network().id();
+            if (clients.endpoints().isEmpty() || !host.namespace(host.place(network)).exists()) {
+                continue;
+            }
+            if (!Files.isExecutable(program)) {
+                problems.add(
+                        program
+                                + " is missing; install the package dnsmasq-base (Debian, Ubuntu) or dnsmasq");
+                continue;
+            }
+            wanted.add(directory.resolve(network));
+            try {
+                serve(clients.network(), views(clients, problems));
+            } catch (IOException | BeltException e) {
+                installed.remove(network);
+                problems.add("network " + clients.network().spec().name() + ": " + e.getMessage());
+            }
+        }
+        try {
+            for (Path found : Dnsmasq.list(directory)) {
+                if (!wanted.contains(found)) {
+                    remove(found.getFileName().toString());
+                }
+            }
+        } catch (IOException | BeltException e) {
+            LOG.warn("removing an unused standby name server failed: {}", e.getMessage());
+        }
+        return problems;
+    }
+
+    private void report(Set<String> problems) {
+        String now = String.join("; ", problems);
+        if (!now.isEmpty() && !now.equals(problem)) {
+            LOG.warn(
+                    "some names will not resolve on node {} while beltd is stopped: {}",
+                    host.name(),
+                    now);
+        }
+        problem = now;
+    }
+
+    /// The clients' addresses, grouped by view.
+    private Map<StandbyView, List<String>> views(Clients clients, Set<String> problems) {
+        var views = new HashMap<StandbyView, List<String>>();
+        for (Endpoint endpoint : clients.endpoints()) {
+            List<InetAddress> servers = upstreams.of(endpoint.key().id());
+            for (String address : endpoint.addresses()) {
+                StandbyView view =
+                        StandbyView.of(index.asker(clients.network().id(), address), servers);
+                if (view.external() && view.upstreams().isEmpty() && !servers.isEmpty()) {
+                    problems.add(
+                            "external names need a name server with an IPv4 address that is not loopback, found "
+                                    + servers.stream()
+                                            .map(InetAddress::getHostAddress)
+                                            .collect(Collectors.joining(", ")));
+                }
+                views.computeIfAbsent(view, _ -> new ArrayList<>()).add(address);
+            }
+        }
+        return views;
+    }
+
+    private void serve(Network network, Map<StandbyView, List<String>> views)
+            throws IOException, InterruptedException {
+        String place = host.place(network.id());
+        List<String> gateways = network.subnets().stream().map(Network.Subnet::gateway).toList();
+        Map<Integer, StandbyView> ports = assignPorts(views.keySet());
+        var clients = new TreeMap<Integer, List<String>>();
+        ports.forEach((port, view) -> clients.put(port, views.getOrDefault(view, List.of())));
+        var next =
+                new Installed(
+                        new StandbyRules(gateways, clients),
+                        views.keySet().stream().anyMatch(view -> !view.upstreams().isEmpty()));
+        boolean changed = !next.equals(installed.get(network.id()));
+        if (changed) { // first, because the rules keep tasks out of each other's views
+            host.filter(place, next.rules().text());
+        }
+        Path parent = directory.resolve(network.id());
+        var unused = new HashSet<>(Dnsmasq.list(parent));
+        boolean started = false;
+        for (Map.Entry<Integer, StandbyView> entry : ports.entrySet()) {
+            var server = new Dnsmasq(parent.resolve(entry.getKey().toString()));
+            StandbyView view = entry.getValue();
+            started |=
+                    server.ensure(
+                            program,
+                            host.namespace(place),
+                            gateways,
+                            entry.getKey(),
+                            view.external(),
+                            view.records(index));
+            unused.remove(server.directory());
+        }
+        if (started && !changed) { // the namespace may be new
+            host.filter(place, next.rules().text());
+        }
+        if (next.uplink() && (changed || started)) {
+            uplinks.openUplink(network.id());
+        }
+        for (Path each : unused) {
+            new Dnsmasq(each).remove();
+        }
+        installed.put(network.id(), next);
+    }
+
+    /// Derived from the view, so that it keeps its process across updates and restarts.
+    private static Map<Integer, StandbyView> assignPorts(Set<StandbyView> views) {
+        int count = StandbyRules.LAST_PORT - StandbyRules.FIRST_PORT + 1;
+        if (views.size() > count) {
+            throw new BeltException.OperationFailed(
+                    OverlayProblem.KERNEL,
+                    "its tasks have "
+                            + views.size()
+                            + " combinations of networks and name servers; the limit is "
+                            + count);
+        }
+        var ports = new TreeMap<Integer, StandbyView>();
+        for (StandbyView view : views) {
+            int offset = Math.floorMod(view.toString().hashCode(), count);
+            while (ports.putIfAbsent(StandbyRules.FIRST_PORT + offset, view) != null) {
+                offset = (offset + 1) % count;
+            }
+        }
+        return ports;
+    }
+
+    private void remove(String network) throws IOException, InterruptedException {
+        installed.remove(network);
+        uplinks.closeUplink(network);
+        for (Path each : Dnsmasq.list(directory.resolve(network))) {
+            new Dnsmasq(each).remove();
+        }
+        if (host.namespace(host.place(network)).exists()) {
+            host.filter(host.place(network), StandbyRules.REMOVAL);
+        }
+        Files.delete(directory.resolve(network));
+    }
+
+    /// Sends all new queries to the standby servers, so that the name server can finish its own. Later updates are ignored.
+    ///
+    /// @return whether any network has a standby server
+    public boolean handOver() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            handedOver = true;
+            for (Map.Entry<String, Installed> entry : installed.entrySet()) {
+                StandbyRules rules = entry.getValue().rules();
+                try {
+                    host.filter(host.place(entry.getKey()), rules.text() + rules.handover());
+                } catch (BeltException e) {
+                    LOG.warn(
+                            "handing over the names of network {} failed: {}",
+                            entry.getKey(),
+                            e.getMessage());
+                }
+            }
+            return !installed.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
