@@ -167,6 +167,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             peers.opened(network.id());
             lookups.opened(network.id());
             try {
+                standby.opening(network);
                 names.open(network, namespace);
             } catch (BeltException e) {
                 LOG.warn("cannot serve names on network {}", network.spec().name(), e);

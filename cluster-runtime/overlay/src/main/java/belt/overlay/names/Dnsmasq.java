@@ -99,7 +99,7 @@ record Dnsmasq(Path directory) {
                         .endsWith(" (deleted)");
     }
 
-    private Optional<ProcessId> find() throws IOException {
+    Optional<ProcessId> find() throws IOException {
         String pid = read("pid").strip();
         return pid.matches("\\d{1,9}")
                 ? ProcessId.find(Long.parseLong(pid)).filter(this::isOurs)

@@ -18,10 +18,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
@@ -53,6 +56,7 @@ public final class NameServer implements AutoCloseable {
     private final Upstreams upstreams;
     private final Forwarder forwarder;
     private final int port;
+    private final Map<String, Binding> bindings = new ConcurrentHashMap<>();
     private final AtomicInteger active = new AtomicInteger();
     private final ConcurrentHashMap<String, List<Closeable>> sockets = new ConcurrentHashMap<>();
 
@@ -77,6 +81,14 @@ public final class NameServer implements AutoCloseable {
 
     /// Starts serving a network, whose namespace already has its gateway addresses.
     public void open(Network network, NetNamespace namespace) throws InterruptedException {
+        var binding =
+                new Binding(
+                        namespace.call(
+                                () -> Files.readSymbolicLink(Path.of("/proc/thread-self/ns/net"))),
+                        network.subnets().stream().map(Network.Subnet::gateway).toList());
+        if (binding.equals(bindings.get(network.id()))) {
+            return; // new sockets would lose the queries in progress
+        }
         close(network.id());
         List<Sockets> bound =
                 namespace.call(() -> {
@@ -89,7 +101,10 @@ public final class NameServer implements AutoCloseable {
         sockets.put(
                 network.id(),
                 bound.stream().flatMap(each -> serve(network.id(), each).stream()).toList());
+        bindings.put(network.id(), binding);
     }
+
+    private record Binding(Path namespace, List<String> gateways) {}
 
     private record Sockets(DatagramSocket datagrams, ServerSocket streams) {}
 
@@ -255,6 +270,7 @@ public final class NameServer implements AutoCloseable {
 
     /// Stops serving a network.
     public void close(String network) {
+        bindings.remove(network);
         List<Closeable> open = sockets.remove(network);
         if (open != null) {
             open.forEach(NameServer::close);

@@ -2,6 +2,7 @@ package belt.overlay.names;
 
 import belt.api.NetworkMessage.Endpoint;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.model.Network;
 import belt.overlay.host.Host;
 import belt.overlay.host.OverlayProblem;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,6 +35,8 @@ public final class NameStandby {
     public static final Path DNSMASQ = Path.of("/usr/sbin/dnsmasq");
 
     private static final Logger LOG = LoggerFactory.getLogger(NameStandby.class);
+    private static final Duration HANDOVER = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     /// Links from the namespaces of networks to external name servers.
     public interface Uplinks {
@@ -44,7 +49,7 @@ public final class NameStandby {
     /// A network and the local endpoints that may query its gateway.
     public record Clients(Network network, List<Endpoint> endpoints) {}
 
-    private record Installed(StandbyRules rules, boolean uplink) {}
+    private record Installed(StandbyRules rules, boolean uplink, boolean preferred) {}
 
     private final Host host;
     private final Path program;
@@ -54,6 +59,9 @@ public final class NameStandby {
     private final Uplinks uplinks;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Installed> installed = new HashMap<>();
+    private final Deadline warmUp = Deadline.in(WARM_UP);
+    private final Set<String> opened = ConcurrentHashMap.newKeySet();
+    private final Set<String> preferred = ConcurrentHashMap.newKeySet();
     private boolean handedOver;
     private volatile String problem = "";
 
@@ -76,6 +84,37 @@ public final class NameStandby {
     /// Why some names would not resolve without beltd; empty if all would.
     public String problem() {
         return problem;
+    }
+
+    /// Called before the name server listens on a network. A JVM that is starting answers slowly, so servers left by the previous beltd keep
+    /// the queries for a while. Takes no lock, because an update may be waiting for the caller's thread.
+    public void opening(Network network) throws InterruptedException {
+        if (warmUp.passed() || !opened.add(network.id())) {
+            return;
+        }
+        try {
+            List<Path> servers = Dnsmasq.list(directory.resolve(network.id()));
+            for (Path server : servers) {
+                if (new Dnsmasq(server).find().isEmpty()) {
+                    return;
+                }
+            }
+            if (!servers.isEmpty()) {
+                host.filter(
+                        host.place(network.id()),
+                        new StandbyRules(gateways(network), Map.of()).handover(warmUp.left()));
+                preferred.add(network.id());
+            }
+        } catch (IOException | BeltException e) {
+            LOG.debug(
+                    "network {} has no usable standby name server: {}",
+                    network.id(),
+                    e.getMessage());
+        }
+    }
+
+    private static List<String> gateways(Network network) {
+        return network.subnets().stream().map(Network.Subnet::gateway).toList();
     }
 
     /// Starts, reloads and stops processes to match the index. Failures are reported by {@link #problem}.
@@ -108,7 +147,13 @@ public final class NameStandby {
             }
             wanted.add(directory.resolve(network));
             try {
-                serve(clients.network(), views(clients, problems));
+                Map<StandbyView, List<String>> views = views(clients, problems);
+                if (warmUp.passed()
+                        || !problems.isEmpty()
+                        || needsNameServer(clients, views.keySet())) {
+                    preferred.remove(network);
+                }
+                serve(clients.network(), views);
             } catch (IOException | BeltException e) {
                 installed.remove(network);
                 problems.add("network " + clients.network().spec().name() + ": " + e.getMessage());
@@ -124,6 +169,14 @@ public final class NameStandby {
             LOG.warn("removing an unused standby name server failed: {}", e.getMessage());
         }
         return problems;
+    }
+
+    /// Only beltd can ask the leader for a name, or give a starting task its own address.
+    private static boolean needsNameServer(Clients clients, Set<StandbyView> views) {
+        return !clients.endpoints().stream().allMatch(Endpoint::serving)
+                || views.stream()
+                        .flatMap(view -> view.networks().stream())
+                        .anyMatch(NameIndex.Scope::partial);
     }
 
     private void report(Set<String> problems) {
@@ -161,17 +214,21 @@ public final class NameStandby {
     private void serve(Network network, Map<StandbyView, List<String>> views)
             throws IOException, InterruptedException {
         String place = host.place(network.id());
-        List<String> gateways = network.subnets().stream().map(Network.Subnet::gateway).toList();
+        List<String> gateways = gateways(network);
         Map<Integer, StandbyView> ports = assignPorts(views.keySet());
         var clients = new TreeMap<Integer, List<String>>();
         ports.forEach((port, view) -> clients.put(port, views.getOrDefault(view, List.of())));
         var next =
                 new Installed(
                         new StandbyRules(gateways, clients),
-                        views.keySet().stream().anyMatch(view -> !view.upstreams().isEmpty()));
+                        views.keySet().stream().anyMatch(view -> !view.upstreams().isEmpty()),
+                        preferred.contains(network.id()));
         boolean changed = !next.equals(installed.get(network.id()));
         if (changed) { // first, because the rules keep tasks out of each other's views
-            host.filter(place, next.rules().text());
+            host.filter(
+                    place,
+                    next.rules().text()
+                            + (next.preferred() ? next.rules().handover(warmUp.left()) : ""));
         }
         Path parent = directory.resolve(network.id());
         var unused = new HashSet<>(Dnsmasq.list(parent));
@@ -244,7 +301,8 @@ public final class NameStandby {
             for (Map.Entry<String, Installed> entry : installed.entrySet()) {
                 StandbyRules rules = entry.getValue().rules();
                 try {
-                    host.filter(host.place(entry.getKey()), rules.text() + rules.handover());
+                    host.filter(
+                            host.place(entry.getKey()), rules.text() + rules.handover(HANDOVER));
                 } catch (BeltException e) {
                     LOG.warn(
                             "handing over the names of network {} failed: {}",

@@ -1,6 +1,7 @@
 package belt.overlay.names;
 
 import belt.overlay.desired.DesiredState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,10 +33,14 @@ record StandbyRules(List<String> gateways, Map<Integer, List<String>> clients) {
     }
 
     /// Passes new queries on although beltd still listens. This expires, since an older beltd may start next.
-    String handover() {
+    String handover(Duration time) {
         return families()
                 .map(family ->
-                        "add element " + family + " belt_names draining { 53 timeout 10s }\n")
+                        "add element "
+                                + family
+                                + " belt_names draining { 53 timeout "
+                                + Math.max(1, time.toSeconds())
+                                + "s }\n")
                 .collect(Collectors.joining());
     }
 

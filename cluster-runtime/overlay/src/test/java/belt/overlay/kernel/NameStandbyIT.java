@@ -182,7 +182,6 @@ class NameStandbyIT {
         try (NameServer _ = listen()) {
             expected = clusterAnswers();
         }
-        standby.handOver();
         assertThat(clusterAnswers())
                 .containsExactlyElementsOf(expected)
                 .contains("web A NOERROR [10.50.0.100]");
@@ -233,6 +232,7 @@ class NameStandbyIT {
             for (int restart = 0; restart < 3; restart++) {
                 try (NameServer names = listen()) {
                     standby = start(NameStandby.DNSMASQ, UPSTREAM);
+                    names.open(SHOP, host.namespace(host.place(SHOP.id())));
                     assertThat(standby.handOver()).isTrue();
                     names.drain();
                 }
@@ -267,6 +267,30 @@ class NameStandbyIT {
                 .contains("install the package");
         try (NameServer _ = listen()) {
             assertThat(ask(app, GATEWAY, "cache", Type.A, false)).isEqualTo("NOERROR [10.51.0.13]");
+        }
+    }
+
+    @Test
+    void keepsAnsweringWhileTheNextDaemonWarmsUp() throws Exception {
+        standby.opening(SHOP);
+        try (NameServer _ = listen()) {
+            standby.update(NameStandbyIT::clients);
+            assertThat(ask(app, GATEWAY, "outside.test", Type.A, false))
+                    .isEqualTo("NOERROR [192.0.2.7]");
+            var starting =
+                    new Endpoint(
+                            ENDPOINTS.get(1).key(),
+                            0,
+                            NODE,
+                            List.of("10.50.0.12"),
+                            Tables.WEB,
+                            List.of(),
+                            false);
+            standby.update(() ->
+                    List.of(
+                            new NameStandby.Clients(
+                                    SHOP, List.of(ENDPOINTS.getFirst(), starting))));
+            assertThat(ask(app, GATEWAY, "outside.test", Type.A, false)).isEqualTo("SERVFAIL []");
         }
     }
 
