@@ -216,9 +216,16 @@ public final class NodeProvisioner {
                 steps.addAll(ensurePromise(session, promise, listener, limits.stop()));
             }
             listener.onStage().accept(node, NodeStage.READY);
+            var warnings = new ArrayList<>(planned.warnings());
+            for (Step step : steps) {
+                if (step instanceof Step.InstallDnsmasq install
+                        && notes.remove(install.failure())) {
+                    warnings.add(install.failure());
+                }
+            }
             var done = new Plan(node, steps, planned.plan().notes());
             return new Provisioned(
-                    !done.isEmpty(), done.lines(), notes, planned.warnings(), planned.addresses());
+                    !done.isEmpty(), done.lines(), notes, warnings, planned.addresses());
         }
     }
 

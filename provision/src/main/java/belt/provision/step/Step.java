@@ -55,6 +55,13 @@ public sealed interface Step {
     ///
     /// @param manager its program, see {@link belt.provision.system.PackageManager}
     record InstallDnsmasq(String manager, String packageName) implements Step {
+        /// The warning if the package cannot be installed.
+        public String failure() {
+            return "tasks cannot resolve names while beltd restarts, because the package "
+                    + packageName
+                    + " could not be installed";
+        }
+
         @Override
         public String summary() {
             return "install " + packageName;

@@ -127,22 +127,10 @@ public final class StepRunner {
             case Step.InstallPackages s ->
                     script(session, s, StepScripts.install(s), PACKAGES, reporter);
             case Step.InstallBuildx s -> {
-                return installOptional(
-                        session,
-                        s,
-                        s.manager(),
-                        s.packageName(),
-                        "cannot build with BuildKit",
-                        reporter);
+                return buildx(session, s, reporter);
             }
             case Step.InstallDnsmasq s -> {
-                return installOptional(
-                        session,
-                        s,
-                        s.manager(),
-                        s.packageName(),
-                        "cannot resolve names for tasks while beltd restarts",
-                        reporter);
+                return dnsmasq(session, s, reporter);
             }
             case Step.InstallNetworkTools s -> {
                 return installNetworkTools(session, s, reporter);
@@ -190,25 +178,30 @@ public final class StepRunner {
         }
     }
 
-    private static List<String> installOptional(
-            SshSession session,
-            Step step,
-            String manager,
-            String packageName,
-            String consequence,
-            Reporter reporter)
+    private static List<String> dnsmasq(
+            SshSession session, Step.InstallDnsmasq step, Reporter reporter)
             throws InterruptedException {
-        var install = new Step.InstallPackages(manager, List.of(packageName), false);
+        var install = new Step.InstallPackages(step.manager(), List.of(step.packageName()), false);
+        try {
+            script(session, step, StepScripts.install(install), PACKAGES, reporter);
+            return List.of();
+        } catch (BeltException.OperationFailed _) {
+            return List.of(step.failure());
+        }
+    }
+
+    private static List<String> buildx(
+            SshSession session, Step.InstallBuildx step, Reporter reporter)
+            throws InterruptedException {
+        var install = new Step.InstallPackages(step.manager(), List.of(step.packageName()), false);
         try {
             script(session, step, StepScripts.install(install), PACKAGES, reporter);
             return List.of();
         } catch (BeltException.OperationFailed _) {
             return List.of(
                     session.target().node()
-                            + " "
-                            + consequence
-                            + ", because the package "
-                            + packageName
+                            + " cannot build with BuildKit, because the package "
+                            + step.packageName()
                             + " could not be installed");
         }
     }

@@ -27,9 +27,10 @@ record StandbyRules(List<String> gateways, Map<Integer, List<String>> clients) {
             delete table ip6 belt_names
             """;
 
-    /// One transaction that replaces the tables.
+    /// One transaction that replaces the rules. It keeps the chains and uses no anonymous sets, because a packet that is being
+    /// processed during the commit could miss both the old and the new ones.
     String text() {
-        return REMOVAL + families().map(this::table).collect(Collectors.joining());
+        return families().map(this::table).collect(Collectors.joining());
     }
 
     /// Passes new queries on although beltd still listens. This expires, since an older beltd may start next.
@@ -49,42 +50,49 @@ record StandbyRules(List<String> gateways, Map<Integer, List<String>> clients) {
     }
 
     private String table(String family) {
+        String ports = FIRST_PORT + "-" + LAST_PORT;
         var datagrams = new StringBuilder();
         var streams = new StringBuilder();
         clients.forEach((port, addresses) -> {
-            String sources = select(addresses, family);
-            if (!sources.isEmpty()) {
-                String match = family + " saddr { " + sources + " } ";
-                datagrams.append(match + "udp dport set " + port + " accept\n");
-                streams.append(
-                        match + "meta l4proto tcp dnat to " + family + " daddr : " + port + "\n");
-            }
+            datagrams.append(
+                    rules(family, "saddr", addresses, "udp dport set " + port + " accept"));
+            streams.append(
+                    rules(
+                            family,
+                            "saddr",
+                            addresses,
+                            "meta l4proto tcp dnat to " + family + " daddr : " + port));
         });
         return """
+        add table %1$s belt_names
+        add set %1$s belt_names draining { type inet_service; flags timeout; }
+        flush set %1$s belt_names draining
+        flush table %1$s belt_names
         table %1$s belt_names {
-            set draining { type inet_service; flags timeout; }
             chain datagrams {
-                type filter hook input priority 0;
-                iifname "out0" ct state new,invalid drop
-                %1$s daddr != { %2$s } accept
-                udp dport %3$s drop
-                tcp dport %3$s ct status & dnat == 0 drop
+                udp dport %2$s drop
+                tcp dport %2$s ct status & dnat == 0 drop
                 meta l4proto != udp accept
                 udp dport != 53 accept
                 udp dport != @draining socket mark 0 accept
+                %3$s
+            }
+            chain streams {
+                tcp dport != @draining socket mark 0 accept
                 %4$s
+            }
+            chain input {
+                type filter hook input priority 0;
+                iifname "out0" ct state new,invalid drop
+                %5$s
+            }
+            chain prerouting {
+                type nat hook prerouting priority -110;
+                %6$s
             }
             chain replies {
                 type filter hook output priority -300;
-                %1$s saddr { %2$s } udp sport %3$s udp sport set 53
-            }
-            chain streams {
-                type nat hook prerouting priority -110;
-                %1$s daddr != { %2$s } accept
-                meta l4proto != tcp accept
-                tcp dport != 53 accept
-                tcp dport != @draining socket mark 0 accept
-                %5$s
+                %7$s
             }
             chain uplink {
                 type filter hook forward priority -10;
@@ -95,16 +103,24 @@ record StandbyRules(List<String> gateways, Map<Integer, List<String>> clients) {
         """
                 .formatted(
                         family,
-                        select(gateways, family),
-                        FIRST_PORT + "-" + LAST_PORT,
+                        ports,
                         datagrams,
-                        streams);
+                        streams,
+                        rules(family, "daddr", gateways, "goto datagrams"),
+                        rules(family, "daddr", gateways, "tcp dport 53 goto streams"),
+                        rules(
+                                family,
+                                "saddr",
+                                gateways,
+                                "udp sport " + ports + " udp sport set 53"));
     }
 
-    private static String select(List<String> addresses, String family) {
+    /// One rule for each address of the family.
+    private static String rules(
+            String family, String field, List<String> addresses, String action) {
         return addresses.stream()
                 .filter(address -> DesiredState.family(address).equals(family))
-                .sorted()
-                .collect(Collectors.joining(", "));
+                .map(address -> family + " " + field + " " + address + " " + action + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -178,13 +178,8 @@ class NameStandbyIT {
 
     @Test
     void answersAsTheNameServerDoesAndKeepsNetworksApart() throws Exception {
-        List<String> expected;
-        try (NameServer _ = listen()) {
-            expected = clusterAnswers();
-        }
-        assertThat(clusterAnswers())
-                .containsExactlyElementsOf(expected)
-                .contains("web A NOERROR [10.50.0.100]");
+        List<String> answers = clusterAnswers();
+        assertThat(answers).contains("web A NOERROR [10.50.0.100]");
         assertThat(forwarded).isEmpty();
         for (String name : List.of("www.example.test", "injected.test", "other.app")) {
             assertThat(ask(app, GATEWAY, name, Type.A, false)).isEqualTo("NOERROR [192.0.2.7]");
@@ -212,6 +207,9 @@ class NameStandbyIT {
         }
         assertThat(forwarded).doesNotContain("direct.test.");
         assertThat(kernel.inspect().differences()).isEmpty();
+        try (NameServer _ = listen()) {
+            assertThat(answers).containsExactlyElementsOf(clusterAnswers());
+        }
     }
 
     @Test
@@ -233,7 +231,9 @@ class NameStandbyIT {
                 try (NameServer names = listen()) {
                     standby = start(NameStandby.DNSMASQ, UPSTREAM);
                     names.open(SHOP, host.namespace(host.place(SHOP.id())));
-                    assertThat(standby.handOver()).isTrue();
+                    for (int rewrite = 0; rewrite < 20; rewrite++) {
+                        assertThat(standby.handOver()).isTrue();
+                    }
                     names.drain();
                 }
             }
