@@ -290,4 +290,15 @@ class ComposeCommandsTest {
         run.belt(5, "up", "--plan", "new.yaml");
         assertThat(run.err).contains("belt.internal/base:1, which a new cluster does not have");
     }
+
+    @Test
+    void storesNoLoginForAnImageThatCannotBePrivate() throws IOException {
+        run.env.put("DOCKER_CONFIG", root.toString());
+        Files.writeString(
+                root.resolve("config.json"),
+                "{\"auths\": {\"https://index.docker.io/v1/\": {\"auth\": \"YTpi\"}}}");
+        write("db: {image: loaded-by-hand}");
+        compose(0, "up -d --pull never");
+        assertThat(tasks("db").getFirst().spec().registryAuth()).isNull();
+    }
 }

@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClaimSummary;
+import belt.core.ClaimLabel;
 import belt.core.tar.TarOutput;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.FakeTask;
@@ -106,6 +107,7 @@ class ComposeDataTest {
 
         up(0, "db: {image: 'belt.internal/db:2', deploy: {replicas: 2}}");
         up(0, "db: {image: 'belt.internal/db:2'}");
+        assertThat(world.run().err).doesNotContain("will no longer see its data");
         compose(0, "rollback -y");
         assertThat(database().claims(2)).hasSize(1).isNotEqualTo(volumes);
     }
@@ -138,5 +140,17 @@ class ComposeDataTest {
         compose(1, "up -d");
         compose(0, "rollback -y");
         assertThat(cluster.tasks().all()).filteredOn(FakeTask.ofService("shop_web")).hasSize(2);
+    }
+
+    @Test
+    void replicasCannotShareAnImageVolumeInAStackWithoutDefaultClaims() throws IOException {
+        push("db:1", "{\"/data\": {}}");
+        up(0, "db: {image: 'belt.internal/db:1'}");
+        cluster.api()
+                .services()
+                .change("shop_db", spec -> spec.withoutLabel(ClaimLabel.STACK_MARK));
+        assertThat(database().labels()).doesNotContainKey(ClaimLabel.STACK_MARK);
+        world.run().belt(10, "service", "update", "--replicas", "2", "shop_db");
+        assertThat(world.run().err).contains("several replicas of shop_db");
     }
 }

@@ -31,7 +31,10 @@ public record SingleWriterRule(
 
     /// Finds a claimed volume whose only writer gets more replicas. Services from before default claims may scale as they always could.
     public Optional<String> findScaledUp() {
-        return wanted.claimsByDefault() && lastRun != null && lastRun.maxTasks() <= 1
+        // replicas never shared the volumes of an image
+        boolean guarded =
+                wanted.claimsByDefault() || !wanted.spec().container().imageVolumes().isEmpty();
+        return guarded && lastRun != null && lastRun.maxTasks() <= 1
                 ? find(volume -> wrote(volume) && (wanted.lists(volume) || stored.test(volume)))
                 : Optional.empty();
     }

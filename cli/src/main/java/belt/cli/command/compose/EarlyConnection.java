@@ -5,10 +5,9 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import java.util.concurrent.ExecutionException;
-// #await}, after those of the project.
 import java.util.concurrent.FutureTask;
 
-/// Connects to a manager while the project is being read. Errors are reported only by {@link #await}, after those of the project.
+/// Connects to a manager while the project is being read. Its errors are reported after those of the project.
 final class EarlyConnection implements AutoCloseable {
     private final FutureTask<ClusterClient> connection;
 

@@ -26,18 +26,21 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     private static final int MAX_SERVICES = 200;
 
     /// Without a record, every existing file counts as written by a container.
-    private static final Shipped UNKNOWN = new Shipped("", List.of(), List.of(), List.of(), "");
+    private static final Shipped UNKNOWN =
+            new Shipped("", List.of(), List.of(), List.of(), "", false);
 
     /// @param image the version that was applied last; empty during an update
     /// @param pending the entries of an update that has not finished
     /// @param services the version with which each service last started, the most recent last
     /// @param origin the project directory from which the entries came
+    /// @param temporary whether a temporary user applied the version, and no service has been deployed with it since
     public record Shipped(
             String image,
             List<TreeEntry> entries,
             List<TreeEntry> pending,
             List<Started> services,
-            String origin) {}
+            String origin,
+            boolean temporary) {}
 
     public record Started(String service, String image, long revision) {}
 
@@ -59,7 +62,8 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                                 staging.entries(),
                                 List.of(),
                                 started,
-                                mount.origin()));
+                                mount.origin(),
+                                user.temporary()));
             }
             return;
         }
@@ -74,14 +78,15 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                                         && each.image().equals(mount.image()))
                         .findFirst();
         boolean known = last.pending().isEmpty() && previous.isPresent();
-        boolean usedByService =
-                last.services().stream().anyMatch(each -> each.image().equals(last.image()));
+
         boolean current = last.image().equals(mount.image());
         if (known
                 && (previous.orElseThrow().revision() >= user.revision()
-                        || (usedByService && !current))) {
+                        || (!last.temporary() && !current))) {
             return;
         }
+        boolean temporary =
+                current ? last.temporary() && (known || user.temporary()) : user.temporary();
         List<TreeEntry> entries = current ? last.entries() : update(mount, last);
         Stream<Started> others =
                 last.services().stream()
@@ -93,7 +98,8 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                         entries,
                         List.of(),
                         Stream.concat(others, started.stream()).toList(),
-                        mount.origin()));
+                        mount.origin(),
+                        temporary));
     }
 
     private List<TreeEntry> update(ProjectMount mount, Shipped last)
@@ -108,7 +114,8 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                             List.copyOf(before.values()),
                             staging.entries(),
                             last.services(),
-                            last.origin()));
+                            last.origin(),
+                            last.temporary()));
             new TreeUpdate(
                             new ConfinedTree(data),
                             staging,

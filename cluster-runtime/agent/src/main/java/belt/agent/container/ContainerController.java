@@ -93,7 +93,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     private Observation create() throws InterruptedException {
         Optional<String> pullFailure =
-                images.ensure(work.spec().task().container().image(), work.spec().registryAuth());
+                images.ensure(work.spec().task().container().image(), PullLogin.of(work.spec()));
         NewContainer wanted = wanted();
         try {
             String id = startLimiter.within(() -> engine.create(wanted));

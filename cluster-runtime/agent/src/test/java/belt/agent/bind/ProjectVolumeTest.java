@@ -249,4 +249,27 @@ class ProjectVolumeTest {
         assertThat(Files.getAttribute(content.resolve("a"), "unix:uid")).isEqualTo(33);
         assertThat(content.resolve("a")).hasContent("written");
     }
+
+    @Test
+    void aRestartRevertsTheFilesOfAJobThatARemovedServiceOnceHad() throws Exception {
+        String first = layers.add("=1");
+        String second = layers.add("=2");
+        start("removed", second, false);
+        start("web", first, false);
+        start(new FileUser("migrate", 0, true), second, "");
+        start(new FileUser("web", 2, false), first, "");
+        assertThat(content).hasContent("1");
+    }
+
+    @Test
+    void restartingAPartlyUpdatedProjectEndsWithTheNewerFiles() throws Exception {
+        String first = layers.add("=1");
+        String second = layers.add("=2");
+        start("worker", first, false);
+        start("web", second, false);
+        start(new FileUser("migrate", 0, true), first, "");
+        start(new FileUser("worker", 2, false), first, "");
+        start(new FileUser("web", 2, false), second, "");
+        assertThat(content).hasContent("2");
+    }
 }

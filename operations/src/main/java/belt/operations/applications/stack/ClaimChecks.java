@@ -207,6 +207,8 @@ record ClaimChecks(VolumeState state) {
                 .flatMap(old ->
                         service.mounts().stream()
                                 .filter(mount -> mount.target().equals(old.target()))
+                                .filter(mount ->
+                                        !ServiceVolumes.matches(old.volume(), mount.volume()))
                                 .map(mount ->
                                         "%s will no longer see its data in %s: volume %s replaces %s, which is kept"
                                                 .formatted(

@@ -71,6 +71,9 @@ public final class Images {
     }
 
     private static boolean isPublic(ClusterClient manager, String image) {
+        if (!image.contains("/")) {
+            return true; // an official image of Docker Hub, or one that only the nodes have
+        }
         try {
             manager.images().distribution(image, Secret.of(""));
             return true;
