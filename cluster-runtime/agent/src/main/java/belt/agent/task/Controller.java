@@ -21,7 +21,7 @@ public interface Controller {
     /// Stops it with its stop signal, and kills it when the grace time is over. Has no effect if it does not run.
     Observation stop() throws InterruptedException;
 
-    /// Reports that the leader no longer lists the task. Does not block, and may be called during `stop`.
+    /// Reports that the leader no longer lists the task, or is removing it. Does not block, and may be called during `stop`.
     default void unlisted() {}
 
     /// Removes its remains; called after `stop`.

@@ -112,6 +112,9 @@ final class TaskRunner {
     void desire(AssignedTask wanted) {
         lock.lock();
         try {
+            if (wanted.desired() == TaskState.REMOVE) {
+                controller().ifPresent(Controller::unlisted);
+            }
             TaskState next = clamp(wanted.desired());
             if (next.after(desired)) {
                 desired = next;

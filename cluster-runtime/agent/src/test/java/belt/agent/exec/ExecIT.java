@@ -11,6 +11,7 @@ import belt.core.RandomId;
 import belt.linux.CgroupLayout;
 import belt.linux.MountTable;
 import belt.linux.ProcessId;
+import belt.model.ContainerSpec;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.PublishMode;
@@ -19,11 +20,14 @@ import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import belt.model.route.ProxyLabels;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,6 +148,27 @@ class ExecIT {
         node.await(task, TaskState.SHUTDOWN);
         Wait.until("goodbye in the log", () -> logText().contains("bye"));
         assertThat(group().processes()).isEmpty();
+    }
+
+    @Test
+    void aReplacedProxyOutlivesItsGracePeriodUntilItIsRemoved() throws InterruptedException {
+        ContainerSpec proxy =
+                shell("trap 'sleep 1; echo alive' TERM; echo up; while :; do sleep 0.05; done")
+                        .container()
+                        .change()
+                        .labels(Map.of(ProxyLabels.LINGERS, "true"))
+                        .stopGracePeriod(Duration.ofMillis(1))
+                        .build();
+        ServiceSpec spec = Specs.service(TaskRuntime.EXEC, proxy, Resources.NONE);
+        node.run(task, spec);
+        node.await(task, TaskState.RUNNING);
+        Wait.until("up", () -> logText().contains("up"));
+
+        node.assign(spec, Specs.task(task, TaskState.SHUTDOWN));
+        Wait.until("output after the grace period", () -> logText().contains("alive"));
+
+        node.assign(spec, Specs.task(task, TaskState.REMOVE));
+        node.await(task, TaskState.SHUTDOWN);
     }
 
     private String logText() {
