@@ -13,5 +13,6 @@ mkdir -p "$PROXY_ROOT"
 # Buffers of 72 KiB may take a quarter of the node's memory.
 read -r _ memory_kib _ </proc/meminfo
 PROXY_BUFFERS=$((memory_kib / 4 / 72))
-export PROXY_ROOT PROXY_BUFFERS
+PROXY_STREAMS=$((PROXY_BUFFERS < 2400 ? 24 : PROXY_BUFFERS > 10000 ? 100 : PROXY_BUFFERS / 100))
+export PROXY_ROOT PROXY_BUFFERS PROXY_STREAMS
 exec haproxy -db -f "$BELT_FILES/haproxy.cfg"

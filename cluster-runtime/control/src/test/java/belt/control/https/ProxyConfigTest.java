@@ -113,7 +113,9 @@ class ProxyConfigTest {
                                 "PROXY_ROOT",
                                 folder.toString(),
                                 "PROXY_BUFFERS",
-                                "1000"));
+                                "1000",
+                                "PROXY_STREAMS",
+                                "24"));
         Process started = builder.start();
         haproxy = started;
         Deadline.in(Duration.ofMinutes(1))
