@@ -1,8 +1,11 @@
 package belt.api;
 
 import belt.api.JoinMessage.JoinReply;
+import belt.core.Bytes;
 import belt.core.Secret;
+import belt.model.NodeId;
 import belt.model.Role;
+import java.time.Instant;
 import java.util.List;
 
 /// Certificate renewal, CA rotation and revocation.
@@ -34,4 +37,32 @@ public sealed interface CertificateMessage extends Message {
             serials = List.copyOf(serials);
         }
     }
+
+    /// ↑ Replaces a certificate that is outside its validity period, on a stream without a client certificate. The {@link RenewReply}
+    /// contains no secret, so a replayed request gains nothing.
+    ///
+    /// @param request certificate request for a new key, in PEM
+    /// @param certificate the node's present chain, in PEM
+    /// @param signature of the request, made with the key of the present certificate
+    record RecoverRequest(String request, String certificate, Bytes signature)
+            implements CertificateMessage {}
+
+    /// ↑ Identifies the certificate that the node has stored. Answered with the node's own {@link MemberStatus}, which shows that the leader
+    /// supports {@link MemberQuery}.
+    record CertificateReport(Instant notBefore) implements CertificateMessage {}
+
+    /// ↑ The present certificate of the node's Docker API, to be renewed. ↓ The renewed certificate.
+    ///
+    /// @param pem the certificate; empty if the leader did not renew it
+    /// @param error why it did not
+    record ApiCertificate(String pem, String error) implements CertificateMessage {}
+
+    /// ↑ Asks whether a peer is still in the cluster.
+    record MemberQuery(NodeId node) implements CertificateMessage {}
+
+    /// ↓ Answers {@link MemberQuery}.
+    record MemberStatus(NodeId node, boolean member) implements CertificateMessage {}
+
+    /// The sender's time. Any manager answers with its own, on a stream without a client certificate.
+    record ClockReading(Instant time) implements CertificateMessage {}
 }

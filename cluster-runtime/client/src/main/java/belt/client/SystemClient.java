@@ -3,8 +3,10 @@ package belt.client;
 import static belt.client.ApiRequests.filters;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A node's description of itself, and the cluster's events and reports.
 public final class SystemClient {
@@ -24,6 +26,18 @@ public final class SystemClient {
 
     public NodeInfo node() {
         return NodeInfo.of(api.getObject("/belt/v1/node"));
+    }
+
+    /// When the node's cluster certificate expires; empty if it is in no cluster. Every version reports that as a metric.
+    public Optional<Instant> findCertificateExpiry() {
+        String name = "belt_node_certificate_expiry_timestamp_seconds ";
+        return report("/metrics")
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .findFirst()
+                .map(line ->
+                        Instant.ofEpochSecond(
+                                (long) Double.parseDouble(line.substring(name.length()))));
     }
 
     /// The cluster's events from now on.

@@ -1,7 +1,6 @@
 package belt.daemon;
 
 import belt.core.BeltException;
-import belt.core.Secret;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
@@ -11,13 +10,7 @@ import belt.daemon.membership.TicketedJoin;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
-import belt.pki.Credentials;
-import belt.pki.Pem;
-import belt.pki.tls.ApiClientCheck;
-import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentIdentity;
-import belt.pki.tls.CurrentKeyManager;
-import belt.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
@@ -45,7 +38,7 @@ public final class Daemon implements AutoCloseable {
     static final String LOCK = "lock";
 
     private final DaemonConfig config;
-    private final InstantSource clock = Clock.systemUTC();
+    private final InstantSource clock;
     private final CurrentIdentity identity = new CurrentIdentity();
     private final OwnAddresses addresses;
     private final StateLock lock;
@@ -64,8 +57,10 @@ public final class Daemon implements AutoCloseable {
             DaemonConfig config,
             NodeHost.Opener host,
             Consumer<BeltException> fatal,
-            UnaryOperator<ApiHandler> front)
+            UnaryOperator<ApiHandler> front,
+            InstantSource clock)
             throws InterruptedException {
+        this.clock = clock;
         this.config = config;
         prepareFolders();
         this.lock = StateLock.take(config.stateDir().resolve(LOCK));
@@ -110,7 +105,8 @@ public final class Daemon implements AutoCloseable {
                         config,
                         (addresses, identity) -> new LocalRuntime(addresses, identity, true),
                         why -> fail(why, ended),
-                        UnaryOperator.identity());
+                        UnaryOperator.identity(),
+                        Clock.systemUTC());
         Thread.ofPlatform().name("spare-memory").daemon().start(new SpareMemory());
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -170,32 +166,16 @@ public final class Daemon implements AutoCloseable {
             listeners.add(dockerSocket.listener()); // first: exists once beltd's own socket does
         }
         listeners.add(new Listener.Unix(config.apiSocket(), "belt"));
-        Path server = config.tlsDir().resolve("server.pem");
-        if (!config.apiListen().isEmpty() && Files.exists(server)) {
+
+        if (!config.apiListen().isEmpty() && node.apiTls().exists()) {
             int colon = config.apiListen().lastIndexOf(':');
             var address =
                     new InetSocketAddress(
                             config.apiListen().substring(0, colon),
                             Integer.parseInt(config.apiListen().substring(colon + 1)));
-            listeners.add(new Listener.Tls(address, tls(server)));
+            listeners.add(new Listener.Tls(address, node.apiTls().serverContext(identity, clock)));
         }
         return listeners;
-    }
-
-    private javax.net.ssl.SSLContext tls(Path server) {
-        try {
-            var key = Secret.of(Files.readString(config.tlsDir().resolve("server-key.pem")));
-            Credentials credentials = Credentials.of(Files.readString(server), key);
-            var roots = Pem.certificates(Files.readString(config.tlsDir().resolve("ca.pem")));
-            return TlsContexts.of(
-                    new CurrentKeyManager(() -> credentials),
-                    new CheckingTrustManager(new ApiClientCheck(roots, identity, clock)));
-        } catch (IOException e) {
-            throw new BeltException.OperationFailed(
-                    DaemonProblem.STATE,
-                    "TLS files in " + config.tlsDir() + " cannot be read: " + e.getMessage(),
-                    e);
-        }
     }
 
     /// Stops without handing the leadership over, as if the process had died.

@@ -8,6 +8,7 @@ import belt.daemon.api.ForwardingTls;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.trust.ApiClientGuard;
 import belt.http.DockerApi;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -43,7 +44,15 @@ record DaemonApi(
                 listeners,
                 "Docker/28.5.2",
                 HEAD_TIME,
-                front.apply(afterRecovery(handler(background))));
+                front.apply(guarded(afterRecovery(handler(background)))));
+    }
+
+    private ApiHandler guarded(ApiHandler api) {
+        var guard = new ApiClientGuard(node.apiTls(), node::isManager);
+        return exchange -> {
+            guard.require(exchange.peer());
+            api.answer(exchange);
+        };
     }
 
     private ApiHandler afterRecovery(ApiHandler api) {
@@ -87,7 +96,7 @@ record DaemonApi(
                                 () -> runtime.description().engine()),
                         new DaemonLogs(node, config.builtIn().logDir()),
                         new LeaderForwarder(
-                                new ForwardingTls(config, identity),
+                                new ForwardingTls(node.apiTls(), identity),
                                 () -> node.leaderWait(config.timers().leaderWait())),
                         own,
                         clock,

@@ -52,6 +52,9 @@ public record NodeDescription(
     /// every node.
     public static final String OPERATORS = "operators";
 
+    /// The node reloads the certificate and the trusted roots of its API without a restart.
+    public static final String API_TLS_RELOAD = "api-tls-reload";
+
     /// The node keeps the cluster's history as a manager.
     public static final String HISTORY = "history";
 

@@ -119,6 +119,10 @@ public record NodeIdentity(Member member, Credentials credentials, List<X509Cert
         return notAfter().minus(validity().dividedBy(2));
     }
 
+    public Validity period() {
+        return Validity.of(credentials.certificate());
+    }
+
     public boolean expiredAt(Instant moment) {
         return moment.isAfter(notAfter());
     }

@@ -4,11 +4,14 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import java.security.KeyPair;
 import java.security.PublicKey;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -19,7 +22,7 @@ public final class OperatorCa {
     /// The validity of an operator's certificate; any use in its second half renews it.
     public static final Duration CLIENT_VALIDITY = Duration.ofDays(90);
 
-    /// The validity of a node's API certificate: long, since it is replaced over SSH, never by the node itself.
+    /// The validity of a node's API certificate. The node renews it after half of that time.
     public static final Duration SERVER_VALIDITY = Duration.ofDays(2 * 365);
 
     private final Authority authority;
@@ -91,6 +94,27 @@ public final class OperatorCa {
                 key,
                 new Authority.Content(subject, all, List.of(KeyPurposeId.id_kp_serverAuth)),
                 SERVER_VALIDITY);
+    }
+
+    /// A server certificate with the key and names of an earlier one, which may have expired.
+    ///
+    /// @throws CertificateRejected unless the earlier one is a server certificate from this CA
+    public IssuedCertificate renewServer(X509Certificate earlier) throws CertificateRejected {
+        SignedPath.require(List.of(earlier), List.of(root()), earlier.getNotAfter().toInstant());
+        KeyUse.SERVER.require(earlier);
+        try {
+            return server(
+                    earlier.getPublicKey(),
+                    String.valueOf(
+                            DistinguishedName.of(earlier.getSubjectX500Principal()).commonName()),
+                    Stream.ofNullable(earlier.getSubjectAlternativeNames())
+                            .flatMap(Collection::stream)
+                            .map(name -> String.valueOf(name.get(1)))
+                            .toList());
+        } catch (CertificateParsingException e) {
+            throw new CertificateRejected(
+                    PkiProblem.UNTRUSTED, "the certificate's names are damaged", e);
+        }
     }
 
     /// A fresh P-256 key pair for either.

@@ -37,7 +37,7 @@ public enum PkiProblem implements ProblemCode {
     WRONG_ROLE("pki.wrong-role", "Promote the node first, or connect to a manager"),
     EXPIRED(
             "pki.expired",
-            "Check the clocks of both nodes; a node whose certificate has run out joins again with a token"),
+            "Check the clocks of both nodes; if the node does not renew its certificate within a minute, run belt repair NODE"),
     NOT_YET_VALID("pki.not-yet-valid", "Set the clocks of both nodes right, then try again"),
     UNTRUSTED(
             "pki.untrusted",

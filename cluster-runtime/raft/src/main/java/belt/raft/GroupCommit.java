@@ -160,7 +160,11 @@ final class GroupCommit implements AutoCloseable {
         shared = proposals.size() > 1;
         lastNanos = System.nanoTime();
         Instant now = clock.instant();
-        last = now.isAfter(last) ? now : last; // a clock that was set back must not turn time
+        // Small corrections of the clock do not reverse time. After a large one, the old time was
+        // wrong.
+        if (now.isAfter(last) || now.isBefore(last.minus(Duration.ofDays(1)))) {
+            last = now;
+        }
         return new Batch(last, proposals, cipher);
     }
 

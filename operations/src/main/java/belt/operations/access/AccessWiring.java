@@ -115,6 +115,7 @@ public final class AccessWiring {
                 context.cluster(),
                 context.environment().clock(),
                 this::routes,
+                this::apis,
                 workspace.stoppedMachines(),
                 context.limits().parallel());
     }

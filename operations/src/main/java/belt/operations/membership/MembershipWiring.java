@@ -12,6 +12,7 @@ import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.join.ClusterInit;
 import belt.operations.membership.join.ClusterPool;
+import belt.operations.membership.join.ExpiredNodes;
 import belt.operations.membership.join.Finishes;
 import belt.operations.membership.join.JoinFinish;
 import belt.operations.membership.join.JoinNetwork;
@@ -129,6 +130,11 @@ public final class MembershipWiring {
                 machines.wireGuard(),
                 NodeBundles.of(context.environment()),
                 progress);
+    }
+
+    public ExpiredNodes expiredNodes(Progress progress) {
+        return new ExpiredNodes(
+                access.certificates(), access.apis(), joiner(), access.polling(), progress);
     }
 
     public NodeChanges nodeChanges() {

@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.join.ClusterInit;
+import belt.operations.membership.join.ExpiredNodes;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
@@ -20,6 +21,7 @@ public record MemberChanges(
         Apis apis,
         ClusterInit clusterInit,
         Joiner joiner,
+        ExpiredNodes expired,
         NodeChanges nodes,
         Evacuation evacuation,
         Progress progress) {
@@ -43,6 +45,10 @@ public record MemberChanges(
                 markRole(machine.name(), true);
             }
         }
+    }
+
+    void readmit(List<String> names) throws InterruptedException {
+        expired.readmit(cluster.inventory().require(names));
     }
 
     void setRole(String name, String id, boolean asManager) throws InterruptedException {

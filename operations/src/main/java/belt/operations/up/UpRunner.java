@@ -10,6 +10,7 @@ import belt.operations.membership.tracking.OperationRecorder;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Executes the steps of a plan in order. It decides only what runs in parallel, and what has to
 /// wait for the stacks.
@@ -71,5 +72,18 @@ public record UpRunner(
             step.execute(target);
         }
         target.provisioning().flush();
+        // Last, because a leader may need managers from several steps.
+        List<String> restored =
+                steps.stream()
+                        .flatMap(step ->
+                                switch (step) {
+                                    case UpStep.StartMachines(var names) -> names.stream();
+                                    case UpStep.Repair(var names) -> names.stream();
+                                    default -> Stream.<String>empty();
+                                })
+                        .toList();
+        if (!restored.isEmpty()) {
+            target.members().readmit(restored);
+        }
     }
 }

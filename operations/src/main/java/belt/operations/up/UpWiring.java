@@ -116,6 +116,7 @@ public final class UpWiring {
                         apis,
                         membership.clusterInit(),
                         membership.joiner(),
+                        membership.expiredNodes(progress),
                         nodes,
                         membership.evacuation(),
                         progress),

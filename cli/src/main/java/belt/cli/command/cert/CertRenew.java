@@ -10,12 +10,14 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.certificate.CertificateStatus;
 import belt.operations.machines.MachinesWiring;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,13 +38,18 @@ final class CertRenew implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> nodes = CertStatus.nodes(call, clusterContext);
+        var inspector = new AccessWiring(clusterContext).certificates();
         List<CertificateStatus> bad =
-                new AccessWiring(clusterContext)
-                        .certificates().recorded(nodes).stream()
-                                .filter(each -> !each.good())
-                                .toList();
-        boolean client =
+                inspector.recorded(nodes).stream().filter(each -> !each.good()).toList();
+        boolean clientDue =
                 bad.stream().anyMatch(each -> each.kind() == CertificateStatus.Kind.CLIENT);
+        Optional<String> byAdmin = inspector.findAdminRenewal().filter(_ -> clientDue);
+        byAdmin.ifPresent(command ->
+                call.out()
+                        .warn(
+                                "this folder cannot renew its own certificate: ask an admin to run "
+                                        + command));
+        boolean client = clientDue && byAdmin.isEmpty();
         List<Machine> due = call.arguments().isEmpty() ? due(nodes, bad) : nodes;
         List<String> renewed =
                 Stream.concat(
@@ -70,6 +77,7 @@ final class CertRenew implements Command {
                                         .withFreshCertificates()
                                         .provision(due),
                                 "got no new certificate");
+                        new MembershipWiring(clusterContext).expiredNodes(progress).readmit(due);
                     }
                     if (client) {
                         call.out().result(Result.of("certificate", "operator", "renewed"));
@@ -84,7 +92,9 @@ final class CertRenew implements Command {
     private static List<Machine> due(List<Machine> nodes, List<CertificateStatus> bad) {
         Set<String> names =
                 bad.stream()
-                        .filter(each -> each.kind() == CertificateStatus.Kind.SERVER)
+                        .filter(each ->
+                                each.kind() == CertificateStatus.Kind.SERVER
+                                        || each.kind() == CertificateStatus.Kind.NODE)
                         .map(CertificateStatus::owner)
                         .collect(Collectors.toSet());
         return nodes.stream().filter(node -> names.contains(node.name())).toList();

@@ -46,9 +46,9 @@ final class CertStatus implements Command {
                                 .nodeArguments("[NODE…]")
                                 .example(
                                         "belt cert status",
-                                        "the operator's, and those on record of the nodes")
+                                        "the operator's, and those of the nodes")
                                 .note(
-                                        "Certificates between nodes are not listed: beltd renews them by itself.");
+                                        "Nodes renew their certificates automatically. The node certificate is listed for nodes that answer.");
         return spec.note("Exit code 1 if one of them is not good.");
     }
 
@@ -62,7 +62,18 @@ final class CertStatus implements Command {
         call.out().list(view(call.io().clock()), all);
         boolean good = all.stream().allMatch(CertificateStatus::good);
         if (!good) {
-            call.out().next(next(all));
+            call.out()
+                    .next(
+                            inspector
+                                    .findAdminRenewal()
+                                    .filter(_ ->
+                                            all.stream()
+                                                    .anyMatch(each ->
+                                                            !each.good()
+                                                                    && each.kind()
+                                                                            == CertificateStatus
+                                                                                    .Kind.CLIENT))
+                                    .orElseGet(() -> next(all)));
         }
         return good ? Exit.DONE : Exit.FAILED;
     }

@@ -9,6 +9,7 @@ import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.machines.MachinesWiring;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
@@ -73,6 +74,9 @@ public final class Repair implements Command {
                                         .provision(machines);
                         OutcomeSummary.remember(clusterContext.cluster(), outcomes);
                         OutcomeSummary.require(outcomes, "were not repaired");
+                        new MembershipWiring(clusterContext)
+                                .expiredNodes(progress)
+                                .readmit(machines);
                     }
                     machines.forEach(machine ->
                             call.out().result(Result.of("machine", machine.name(), "repaired")));

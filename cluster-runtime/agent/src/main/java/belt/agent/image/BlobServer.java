@@ -6,6 +6,7 @@ import belt.api.MessageCodec;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.codec.MalformedException;
+import belt.model.NodeId;
 import belt.pki.PkiProblem;
 import belt.transport.CloseCause;
 import belt.transport.Stream;
@@ -17,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,10 @@ final class BlobServer implements StreamListener {
     private final Semaphore reads = new Semaphore(MAX_READS, true);
     private final Set<String> doubted = ConcurrentHashMap.newKeySet();
 
-    BlobServer(ImageStore store) {
+    private final Predicate<NodeId> isMember;
+
+    BlobServer(ImageStore store, Predicate<NodeId> isMember) {
+        this.isMember = isMember;
         this.store = store;
     }
 
@@ -62,6 +67,13 @@ final class BlobServer implements StreamListener {
 
     /// Blocks.
     void answer(Stream stream, ImageMessage.ToHolder request) {
+        if (!isMember.test(new NodeId(stream.peer().requireMember().nodeId()))) {
+            LOG.info(
+                    "closing stream of {}: the leader does not confirm that it is a member",
+                    stream.peer());
+            stream.close();
+            return;
+        }
         try {
             switch (request) {
                 case ImageMessage.ReadBlob(String digest, long offset) ->

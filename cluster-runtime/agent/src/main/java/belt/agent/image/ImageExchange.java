@@ -38,6 +38,7 @@ public final class ImageExchange implements AutoCloseable {
     /// @param managers the address of a node's cluster port if it is a manager, which every firewall admits members to
     /// @param host the advertised address
     /// @param listen where it passes images on
+    /// @param isMember whether a peer is still in the cluster; may block
     public record Membership(
             Predicate<Message> send,
             Function<NodeId, Optional<InetSocketAddress>> managers,
@@ -45,7 +46,8 @@ public final class ImageExchange implements AutoCloseable {
             EventLoops loops,
             StreamClient client,
             String host,
-            InetSocketAddress listen) {}
+            InetSocketAddress listen,
+            Predicate<NodeId> isMember) {}
 
     private final Membership node;
     private final InstantSource clock;
@@ -60,7 +62,7 @@ public final class ImageExchange implements AutoCloseable {
         this.node = node;
         this.clock = clock;
         this.store = new ImageStore(folder, clock, this::report);
-        this.blobs = new BlobServer(store);
+        this.blobs = new BlobServer(store, node.isMember());
         this.leader = new LeaderQuestions(node.send());
         this.fetcher = new ImageFetcher(store, leader, this::dial, this::report);
     }

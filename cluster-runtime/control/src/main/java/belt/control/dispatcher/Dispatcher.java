@@ -56,6 +56,8 @@ public final class Dispatcher implements AutoCloseable {
         record Arrived(NodeLink link, Message message, long atNanos) implements Event {}
 
         record Closed(NodeLink link) implements Event {}
+
+        record Rejected(NodeId node, String reason) implements Event {}
     }
 
     private final Store store;
@@ -141,6 +143,20 @@ public final class Dispatcher implements AutoCloseable {
         wake();
     }
 
+    /// Reports why a node could not connect. If the node is down, this becomes its status message.
+    public void rejected(NodeId node, String reason) {
+        inbox.add(new Event.Rejected(node, reason));
+    }
+
+    /// Whether the stream carries a session. The removal of a node ends its session.
+    public boolean isSession(NodeLink link) {
+        return welcomed.contains(link);
+    }
+
+    public boolean isConnected(NodeId node) {
+        return welcomed.stream().anyMatch(link -> link.nodeId().equals(node));
+    }
+
     /// How many nodes have a session.
     public int sessionCount() {
         return sessionCount;
@@ -186,6 +202,11 @@ public final class Dispatcher implements AutoCloseable {
                 case Event.Arrived(var link, var message, var at) ->
                         handleSafely(link, message, at);
                 case Event.Closed(var link) -> closed(link);
+                case Event.Rejected(var node, var reason) -> {
+                    if (!sessions.containsKey(node)) {
+                        liveness.explainDown(node, reason);
+                    }
+                }
             }
         }
         liveness.flush();

@@ -191,6 +191,15 @@ final class NodeLiveness {
         proposedDown.remove(id);
     }
 
+    /// Replaces the status message of a node that is down.
+    void explainDown(NodeId id, String reason) {
+        store.read(view -> view.node(id))
+                .map(Node::status)
+                .filter(status ->
+                        status.state() == NodeState.DOWN && !status.message().equals(reason))
+                .ifPresent(_ -> down(id, reason, downSince.getOrDefault(id, System.nanoTime())));
+    }
+
     void leave(NodeId id) {
         flush();
         down(id, "node left the swarm", System.nanoTime());

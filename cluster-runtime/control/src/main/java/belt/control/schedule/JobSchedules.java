@@ -33,6 +33,9 @@ public final class JobSchedules implements ControlLoop {
     /// How often a run that waits for the last one looks again.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /// A job that was written further in the future was written by a wrong clock. This exceeds the day by which the log's time may be ahead.
+    private static final Duration MAX_CLOCK_ERROR = Duration.ofHours(25);
+
     /// @param service as it was when the time was computed
     private record Next(Service service, Schedule schedule, Instant at) {}
 
@@ -101,6 +104,13 @@ public final class JobSchedules implements ControlLoop {
     public void decide() {
         Instant now = clock.instant();
         for (Next next : List.copyOf(jobs.values())) {
+            if (next.service().meta().updatedAt().isAfter(now.plus(MAX_CLOCK_ERROR))) {
+                LOG.warn(
+                        "rescheduling job {}: its last run is dated in the future",
+                        next.service().spec().name());
+                write(next.service());
+                continue;
+            }
             if (next.at().isAfter(now)) {
                 continue;
             }

@@ -96,6 +96,19 @@ class JobSchedulesTest {
     }
 
     @Test
+    void runsContinueAfterAClockThatWasFarAheadIsCorrected() {
+        ServiceId job = begun("replace");
+        cluster.clock.advance(Duration.ofDays(400));
+        cluster.settle();
+        long before = runs(job);
+        cluster.clock.advance(Duration.ofDays(-400));
+        cluster.settle();
+        assertThat(runs(job)).isEqualTo(before);
+        cluster.pass(HOUR);
+        assertThat(runs(job)).isEqualTo(before + 1);
+    }
+
+    @Test
     void aSkippedRunIsNotMadeUpFor() {
         ServiceId job = begun("skip");
         cluster.pass(HOUR);

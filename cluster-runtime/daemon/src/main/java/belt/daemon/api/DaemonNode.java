@@ -11,6 +11,7 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.LocalState;
 import belt.daemon.membership.ManagerRole;
+import belt.daemon.membership.WorkerRole;
 import belt.http.dto.MetricsText;
 import belt.http.json.Json;
 import belt.http.swarm.node.ClusterImages;
@@ -133,7 +134,9 @@ public final class DaemonNode implements LocalNode {
                 addresses.config().advertiseAddress(),
                 shown,
                 manager,
-                state.error(),
+                state.error().isEmpty()
+                        ? node.worker().map(WorkerRole::certificateProblem).orElse("")
+                        : state.error(),
                 managers);
     }
 

@@ -1,49 +1,38 @@
 package belt.daemon.api;
 
-import belt.core.BeltException;
-import belt.daemon.config.DaemonConfig;
-import belt.daemon.config.DaemonProblem;
+import belt.daemon.trust.ApiTls;
 import belt.pki.Credentials;
-import belt.pki.Pem;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.TlsContexts;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// The TLS context with which a manager calls the leader's Docker API: it presents its node certificate, and trusts the
-/// operator CA that signed the leader's. The context is reused while the certificate is the same.
+/// operator CA that signed the leader's. The context is reused while both are unchanged.
 public final class ForwardingTls implements Supplier<SSLContext> {
-    private record Made(Credentials credentials, SSLContext context) {}
+    private record Made(Credentials credentials, List<X509Certificate> roots, SSLContext context) {}
 
-    private final DaemonConfig config;
+    private final ApiTls tls;
     private final CurrentIdentity identity;
     private @Nullable Made last;
 
-    public ForwardingTls(DaemonConfig config, CurrentIdentity identity) {
-        this.config = config;
+    public ForwardingTls(ApiTls tls, CurrentIdentity identity) {
+        this.tls = tls;
         this.identity = identity;
     }
 
     @Override
     public synchronized SSLContext get() {
         Credentials credentials = identity.get().credentials();
-        Made made = last;
-        if (made != null && made.credentials().equals(credentials)) {
-            return made.context();
+        List<X509Certificate> roots = tls.current().roots();
+        if (last == null
+                || !last.credentials().equals(credentials)
+                || !last.roots().equals(roots)) {
+            last = new Made(credentials, roots, TlsContexts.client(credentials, roots));
         }
-        try {
-            var roots = Pem.certificates(Files.readString(config.tlsDir().resolve("ca.pem")));
-            SSLContext context = TlsContexts.client(credentials, roots);
-            last = new Made(credentials, context);
-            return context;
-        } catch (IOException e) {
-            throw new BeltException.OperationFailed(
-                    DaemonProblem.STATE,
-                    "the operator CA in " + config.tlsDir() + " cannot be read",
-                    e);
-        }
+        return last.context();
     }
 }

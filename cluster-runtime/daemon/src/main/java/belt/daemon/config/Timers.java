@@ -14,13 +14,15 @@ import java.time.Duration;
 /// @param reconnects of a node without a session
 /// @param roleRetry the pause before a manager asks again to join or leave the Raft group
 /// @param leaderWait how long a request to the API waits for a leader
+/// @param certificateCheck how often a connected node compares its certificates with its clock
 public record Timers(
         RaftSettings.Elections elections,
         RaftSettings.Pauses raftPauses,
         DispatcherSettings dispatcher,
         ReconnectPauses reconnects,
         Duration roleRetry,
-        Duration leaderWait) {
+        Duration leaderWait,
+        Duration certificateCheck) {
     /// The values for production; an election takes one or two seconds.
     public static final Timers DEFAULT =
             new Timers(
@@ -29,9 +31,11 @@ public record Timers(
                     DispatcherSettings.DEFAULT,
                     ReconnectPauses.DEFAULT,
                     Duration.ofSeconds(2),
-                    Duration.ofSeconds(10));
+                    Duration.ofSeconds(10),
+                    Duration.ofMinutes(1));
 
     public Timers withElections(RaftSettings.Elections other) {
-        return new Timers(other, raftPauses, dispatcher, reconnects, roleRetry, leaderWait);
+        return new Timers(
+                other, raftPauses, dispatcher, reconnects, roleRetry, leaderWait, certificateCheck);
     }
 }

@@ -4,13 +4,17 @@ import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.api.SessionMessage;
 import belt.api.SessionMessage.ManagerAddress;
+import belt.control.join.CaServer;
 import belt.core.BeltException;
 import belt.daemon.config.HostPort;
 import belt.daemon.stream.Exchange;
 import belt.model.NodeId;
 import belt.pki.CertificateRequest;
+import belt.pki.Challenge;
 import belt.pki.NodeIdentity;
+import belt.pki.Pem;
 import belt.pki.tls.CurrentIdentity;
+import belt.pki.tls.MemberCheck;
 import belt.transport.DialOptions;
 import belt.transport.StreamClient;
 import java.time.Duration;
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// Asks the other managers for this node's role, before it resumes the log of an earlier run. In the meantime the
 /// cluster may have continued without it (`--force-new-cluster`): two managers that return together with the old log
 /// would otherwise elect a leader of their own. The request is a certificate renewal, which only a leader answers;
-/// without a leader, the node resumes its previous role.
+/// without a leader, the node resumes its previous role. A certificate outside its validity period is recovered instead.
 public final class RoleQuery {
     private static final Logger LOG = LoggerFactory.getLogger(RoleQuery.class);
 
@@ -50,6 +54,9 @@ public final class RoleQuery {
     /// The node was removed from the cluster.
     public record Removed() implements Word {}
 
+    /// The leader did not issue a certificate.
+    public record Refused(String reason) implements Word {}
+
     /// @param others other managers to ask; none if it named none
     private record Unknown(List<ManagerAddress> others) implements Word {}
 
@@ -65,7 +72,7 @@ public final class RoleQuery {
     }
 
     /// @param managers the last known addresses of the managers, this node's included
-    /// @return the leader's reply, {@link As} or {@link Removed}; empty if no leader answers
+    /// @return the leader's reply, {@link As}, {@link Removed} or {@link Refused}; empty if no leader answers
     public Optional<Word> ask(List<ManagerAddress> managers) throws InterruptedException {
         var asked = new HashSet<NodeId>();
         asked.add(new NodeId(identity.get().nodeId()));
@@ -97,24 +104,54 @@ public final class RoleQuery {
 
     private Word word(ManagerAddress manager) {
         try {
-            DialOptions dialOptions =
-                    DialOptions.member(HostPort.of(manager.clusterFrom(site)), identity, clock);
-            Message answer;
-            try (var exchange = Exchange.open(client, dialOptions)) {
-                answer = exchange.ask(new CertificateMessage.RenewRequest(request.pem()), TIMEOUT);
+            NodeIdentity own = identity.get();
+            boolean valid = own.period().contains(clock.instant());
+            var options =
+                    new DialOptions(
+                            HostPort.of(manager.clusterFrom(site)),
+                            valid ? identity : null,
+                            MemberCheck.managersOnly(identity, clock),
+                            DialOptions.DEADLINE);
+            try (var exchange = Exchange.open(client, options)) {
+                return interpret(
+                        exchange.ask(
+                                valid
+                                        ? new CertificateMessage.RenewRequest(request.pem())
+                                        : recovery(own),
+                                TIMEOUT));
             }
-            return switch (answer) {
-                case CertificateMessage.RenewReply reply ->
-                        new As(request.identity(reply.certificate(), reply.rootCertificate()));
-                case SessionMessage.Removed _ -> new Removed();
-                case SessionMessage.Redirect(var others) -> new Unknown(others);
-                default -> NOTHING;
-            };
         } catch (BeltException e) {
             LOG.debug("manager {} did not return this node's role: {}", manager, e.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return NOTHING;
+    }
+
+    /// For the leader itself, which cannot connect to its own port without a valid certificate.
+    public Word askLocally(CaServer ca) {
+        return interpret(
+                ca.renew(
+                        new NodeId(identity.get().nodeId()),
+                        new CertificateMessage.RenewRequest(request.pem())));
+    }
+
+    private Message recovery(NodeIdentity own) {
+        return new CertificateMessage.RecoverRequest(
+                request.pem(),
+                Pem.of(own.credentials().chain()),
+                new Challenge(request.pem()).answer(own.credentials().key()));
+    }
+
+    private Word interpret(Message answer) {
+        return switch (answer) {
+            case CertificateMessage.RenewReply reply ->
+                    new As(request.identity(reply.certificate(), reply.rootCertificate()));
+            case SessionMessage.Removed _ -> new Removed();
+            case SessionMessage.Redirect(var others) -> new Unknown(others);
+            case Message.Refusal(var code, var text) when code.equals(Message.Refusal.NOT_SIGNED) ->
+                    new Refused(text);
+            default -> NOTHING;
+        };
     }
 }

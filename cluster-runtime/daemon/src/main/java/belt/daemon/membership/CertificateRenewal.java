@@ -5,6 +5,7 @@ import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.core.Backoff;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.pki.CertificateRequest;
 import belt.pki.NodeIdentity;
 import belt.pki.tls.CurrentIdentity;
@@ -58,6 +59,11 @@ final class CertificateRenewal {
     /// The identity that {@link #due} belongs to.
     private @Nullable NodeIdentity planned;
 
+    /// The identity whose successor is being stored by another thread, and how long that may take.
+    private @Nullable NodeIdentity replaced;
+
+    private Deadline storing = Deadline.in(Duration.ZERO);
+
     /// When to request a certificate, or to give up waiting for the answer.
     private Instant due = Instant.MAX;
 
@@ -65,6 +71,9 @@ final class CertificateRenewal {
     private @Nullable CertificateRequest request;
 
     private boolean awaited;
+
+    /// Whether the certificate's validity period had begun at the last check.
+    private boolean begun = true;
 
     /// Whether the last attempt failed for want of a session.
     private boolean unsent;
@@ -144,6 +153,8 @@ final class CertificateRenewal {
                 planCheck();
                 return;
             }
+            replaced = identity.find().orElse(null);
+            storing = Deadline.in(ANSWER);
             plan(fresh, clock.instant().plus(fresh.validity().dividedBy(2)));
         } finally {
             lock.unlock();
@@ -168,14 +179,24 @@ final class CertificateRenewal {
         }
     }
 
-    private void check() {
+    /// Requests a certificate if that is due.
+    void check() {
         lock.lock();
         try {
             followClock();
             identity.find()
                     .ifPresent(current -> {
+                        if (current.equals(replaced) && !storing.passed()) {
+                            return;
+                        }
                         if (!current.equals(planned)) {
                             plan(current, current.renewAt());
+                        }
+                        if (!clock.instant().isBefore(current.notBefore())) {
+                            begun = true;
+                        } else if (begun && !awaited) { // the certificate is dated in the future
+                            begun = false;
+                            due = clock.instant();
                         }
                         if (!clock.instant().isBefore(due)) {
                             if (awaited) {

@@ -12,17 +12,22 @@ import belt.daemon.join.ClusterBirth;
 import belt.daemon.join.JoinOrder;
 import belt.daemon.join.Joining;
 import belt.daemon.join.RoleQuery;
+import belt.daemon.trust.ApiTls;
+import belt.daemon.trust.RaftPeerCheck;
 import belt.http.swarm.node.LocalNode;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
 import belt.model.Role;
 import belt.pki.CertificateRole;
 import belt.pki.JoinToken;
+import belt.pki.Member;
 import belt.pki.NodeIdentity;
 import belt.pki.storage.DataKey;
 import belt.pki.storage.IdentityFolder;
 import belt.pki.storage.UnlockKey;
+import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CurrentIdentity;
+import belt.pki.tls.MemberCheck;
 import belt.raft.StartMode;
 import belt.store.Action;
 import belt.store.Store;
@@ -59,6 +64,7 @@ public final class ClusterNode implements AutoCloseable {
     private final IdentityFolder folder;
     private final CurrentIdentity identity;
     private final RevokedOperators revokedOperators;
+    private final ApiTls apiTls;
     private final NodeRoles nodeRoles;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile LocalState state = LocalState.INACTIVE;
@@ -78,6 +84,7 @@ public final class ClusterNode implements AutoCloseable {
         this.clock = clock;
         this.folder = new IdentityFolder(addresses.config().stateDir().resolve("certificates"));
         this.revokedOperators = new RevokedOperators(addresses.config().stateDir());
+        this.apiTls = new ApiTls(addresses.config().tlsDir());
         this.nodeRoles =
                 new NodeRoles(
                         addresses::config,
@@ -95,6 +102,12 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public Optional<ImageExchange> images() {
             return ClusterNode.this.images().flatMap(NodeImages::findExchange);
+        }
+
+        @Override
+        public ChainCheck<Member> raftPeers(MemberCheck certificates) {
+            return new RaftPeerCheck(
+                    certificates, ClusterNode.this::hasSession, ClusterNode.this::isManager);
         }
 
         @Override
@@ -132,6 +145,26 @@ public final class ClusterNode implements AutoCloseable {
 
     public CurrentIdentity identity() {
         return identity;
+    }
+
+    public ApiTls apiTls() {
+        return apiTls;
+    }
+
+    private boolean hasSession() {
+        return worker().filter(role -> role.agent().connected()).isPresent();
+    }
+
+    /// Whether a node is a manager or is being promoted, as far as this node knows.
+    public boolean isManager(NodeId id) {
+        return worker().stream()
+                        .flatMap(role -> role.agent().managers().stream())
+                        .anyMatch(each -> each.nodeId().equals(id))
+                || manager()
+                        .flatMap(role -> role.store().read(view -> view.node(id)))
+                        .filter(node ->
+                                node.manager() != null || node.spec().role() == Role.MANAGER)
+                        .isPresent();
     }
 
     EventLoops loops() {
@@ -553,28 +586,42 @@ public final class ClusterNode implements AutoCloseable {
 
     /// Handles a new certificate, which may have another role.
     public void renewed(NodeIdentity fresh) {
-        aside(() -> {
-            NodeIdentity before = identity.get();
-            replaceIdentity(fresh);
-            WorkerRole activeRole = worker().orElse(null);
-            LOG.info("new certificate with role {}, expires at {}", fresh.role(), fresh.notAfter());
-            if (activeRole == null) {
-                return;
+        aside(() -> adopt(fresh));
+    }
+
+    /// Handles the replacement of a certificate that was outside its validity period.
+    ///
+    /// @return the thread that stores it
+    Thread recovered(NodeIdentity invalid, NodeIdentity fresh) {
+        return aside(() -> {
+            if (identity.get().equals(invalid)) {
+                adopt(fresh);
             }
-            if (before.role() == fresh.role()) {
-                if (!before.roots().equals(fresh.roots())) {
-                    activeRole.reconnect("the cluster's CA changes"); // the greeting says so
-                }
-                return;
-            }
-            if (fresh.role() == CertificateRole.MANAGER) {
-                nodeRoles.wipeLog();
-                nodeRoles.startManager(StartMode.JOIN);
-            } else {
-                nodeRoles.endManager();
-            }
-            activeRole.reconnect("the role is " + fresh.role() + " now");
         });
+    }
+
+    private void adopt(NodeIdentity fresh) {
+        NodeIdentity before = identity.get();
+        replaceIdentity(fresh);
+        WorkerRole activeRole = worker().orElse(null);
+        LOG.info("new certificate with role {}, expires at {}", fresh.role(), fresh.notAfter());
+        if (activeRole == null) {
+            return;
+        }
+        activeRole.reportCertificate();
+        if (before.role() == fresh.role()) {
+            if (!before.roots().equals(fresh.roots())) {
+                activeRole.reconnect("the cluster's CA changes"); // the greeting says so
+            }
+            return;
+        }
+        if (fresh.role() == CertificateRole.MANAGER) {
+            nodeRoles.wipeLog();
+            nodeRoles.startManager(StartMode.JOIN);
+        } else {
+            nodeRoles.endManager();
+        }
+        activeRole.reconnect("the role is " + fresh.role() + " now");
     }
 
     /// Whether an operator's certificate was revoked, by the last list that the leader sent.
@@ -642,8 +689,8 @@ public final class ClusterNode implements AutoCloseable {
         });
     }
 
-    private void aside(Runnable change) {
-        Thread.ofPlatform()
+    private Thread aside(Runnable change) {
+        return Thread.ofPlatform()
                 .name("membership")
                 .daemon(true)
                 .start(() -> {

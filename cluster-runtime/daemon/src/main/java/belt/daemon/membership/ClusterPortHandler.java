@@ -16,12 +16,15 @@ import belt.control.join.CaServer;
 import belt.control.join.JoinAnswer;
 import belt.core.codec.MalformedException;
 import belt.daemon.stream.StreamLink;
+import belt.daemon.trust.TrustRequests;
 import belt.model.NodeId;
+import belt.pki.CertificateRejected;
 import belt.pki.Challenge;
 import belt.pki.Member;
 import belt.transport.CloseCause;
 import belt.transport.Stream;
 import belt.transport.StreamListener;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +40,7 @@ public final class ClusterPortHandler implements StreamListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPortHandler.class);
 
     private final CaServer caServer;
+    private final TrustRequests trust;
     private final ManagerDirectory managers;
     private final Supplier<Optional<ImageExchange>> images;
     private final AtomicReference<@Nullable LeaderRole> leading = new AtomicReference<>();
@@ -47,11 +51,22 @@ public final class ClusterPortHandler implements StreamListener {
 
     public ClusterPortHandler(
             CaServer caServer,
+            TrustRequests trust,
             ManagerDirectory managers,
             Supplier<Optional<ImageExchange>> images) {
         this.images = images;
         this.caServer = caServer;
+        this.trust = trust;
         this.managers = managers;
+    }
+
+    /// Checks a peer's certificate. The leader shows an expiry in the node's status.
+    Member admit(List<X509Certificate> chain) throws CertificateRejected {
+        return trust.admit(
+                chain,
+                (node, reason) ->
+                        Optional.ofNullable(leading.get())
+                                .ifPresent(leader -> leader.dispatcher().rejected(node, reason)));
     }
 
     /// This manager became leader.
@@ -127,6 +142,19 @@ public final class ClusterPortHandler implements StreamListener {
                                                                                     .getMessage())))));
                 }
             }
+            case CertificateMessage.ClockReading _ -> StreamLink.send(stream, trust.time());
+            case CertificateMessage.RecoverRequest request -> {
+                LeaderRole leader = leading.get();
+                aside(() ->
+                        StreamLink.send(
+                                stream,
+                                leader == null
+                                        ? toLeader()
+                                        : trust.recovery()
+                                                .recover(
+                                                        request,
+                                                        leader.dispatcher()::isConnected)));
+            }
             case JoinMessage.KeyProof(var signature) -> {
                 Newcomer newcomer = newcomers.remove(stream);
                 Member member = newcomer == null ? null : newcomer.prove(signature).orElse(null);
@@ -174,7 +202,28 @@ public final class ClusterPortHandler implements StreamListener {
             link.send(toLeader());
             return;
         }
+        // The dispatcher checks greetings itself, away from the event loop.
+        if (!(message instanceof SessionMessage.Hello)
+                && !leader.dispatcher().isSession(link)
+                && !trust.status(link.nodeId()).member()) {
+            link.send(
+                    new SessionMessage.Removed(
+                            "Permission denied: node "
+                                    + link.nodeId()
+                                    + " was removed from swarm"));
+            link.close();
+            return;
+        }
         switch (message) {
+            case CertificateMessage.CertificateReport report ->
+                    aside(() -> {
+                        link.send(trust.status(link.nodeId()));
+                        trust.recovery().record(link.nodeId(), report);
+                    });
+            case CertificateMessage.MemberQuery(var node) ->
+                    aside(() -> link.send(trust.status(node)));
+            case CertificateMessage.ApiCertificate present ->
+                    aside(() -> link.send(trust.issuer().renew(present)));
             case CertificateMessage.RenewRequest request ->
                     aside(() -> link.send(caServer.renew(link.nodeId(), request)));
             case RoleMessage.RaftJoin request ->

@@ -10,10 +10,13 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
+import belt.daemon.trust.TrustRequests;
 import belt.model.ClusterId;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
+import belt.pki.Member;
 import belt.pki.storage.DataKey;
+import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.CurrentKeyManager;
@@ -26,6 +29,7 @@ import belt.raft.RaftStatus;
 import belt.raft.StartMode;
 import belt.store.Store;
 import belt.transport.EventLoops;
+import belt.transport.StreamLimits;
 import belt.transport.StreamServer;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -53,6 +57,9 @@ public final class ManagerRole implements AutoCloseable {
     public interface Owner {
         /// The node is no member of the Raft group any more.
         void raftRemoved();
+
+        /// Adds what the node knows about the managers to the check of their certificates.
+        ChainCheck<Member> raftPeers(MemberCheck certificates);
 
         /// Managers are to be locked or unlocked, or get another unlock key.
         void lockWanted(ManagerLock lock);
@@ -100,6 +107,7 @@ public final class ManagerRole implements AutoCloseable {
                                 identity,
                                 logKey,
                                 new ManagerReach(config.site(), told, store),
+                                owner,
                                 clock),
                         mode,
                         store,
@@ -111,16 +119,19 @@ public final class ManagerRole implements AutoCloseable {
         this.cas = new CaLoader(identity, clock);
         this.caServer =
                 new CaServer(store, raft, directory, id -> votes(group, id), logKeyText, cas);
-        this.port = new ClusterPortHandler(caServer, directory, owner::images);
+        this.port =
+                new ClusterPortHandler(
+                        caServer, new TrustRequests(store, raft, cas), directory, owner::images);
         try {
             this.server =
                     StreamServer.bind(
                             loops,
-                            StreamServer.Settings.of(
+                            new StreamServer.Settings(
                                     new InetSocketAddress(
                                             config.builtIn().bindAddress(), config.clusterPort()),
                                     identity,
-                                    clock),
+                                    port::admit,
+                                    StreamLimits.DEFAULT),
                             port,
                             BundleCache.of(config, store, clock));
         } catch (BeltException e) {
@@ -153,6 +164,7 @@ public final class ManagerRole implements AutoCloseable {
             CurrentIdentity identity,
             @Nullable DataKey logKey,
             UnaryOperator<String> reach,
+            Owner owner,
             InstantSource clock) {
         var member =
                 new RaftSettings.Member(
@@ -168,8 +180,10 @@ public final class ManagerRole implements AutoCloseable {
                 new RaftSettings.PeerTls(
                         CurrentKeyManager.of(identity),
                         new CheckingTrustManager(
-                                managers.except(peer -> evictedPeers.contains(peer.nodeId())),
-                                managers));
+                                owner.raftPeers(
+                                        managers.except(
+                                                peer -> evictedPeers.contains(peer.nodeId()))),
+                                owner.raftPeers(managers)));
         return RaftSettings.of(member, folder(config), tls)
                 .withElections(config.timers().elections())
                 .withPauses(config.timers().raftPauses())
@@ -210,6 +224,10 @@ public final class ManagerRole implements AutoCloseable {
 
     public ManagerDirectory directory() {
         return directory;
+    }
+
+    CaServer caServer() {
+        return caServer;
     }
 
     public CaLoader cas() {

@@ -160,7 +160,12 @@ public final class NodeRoles implements AutoCloseable {
 
     private RaftSettings settings() {
         return ManagerRole.settings(
-                config.get(), identity, logKey.get().orElse(null), UnaryOperator.identity(), clock);
+                config.get(),
+                identity,
+                logKey.get().orElse(null),
+                UnaryOperator.identity(),
+                owner,
+                clock);
     }
 
     public void stopManager() {

@@ -31,6 +31,7 @@ import belt.core.Deadline;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.HostPort;
+import belt.daemon.trust.MemberLookup;
 import belt.model.ManagerPeer;
 import belt.model.NodeId;
 import belt.model.Role;
@@ -68,6 +69,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final Agent agent;
     private final AttachmentRequests attachments;
     private final CertificateRenewal renewal;
+    private final CertificateMonitor certificates;
+    private final MemberLookup members = new MemberLookup(this::send);
     private final UsageReporter usage;
     private final UsageTotals totals;
     private final Optional<SpotNotices> spot;
@@ -127,6 +130,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         timer,
                         clock,
                         new SplittableRandom());
+        this.certificates = new CertificateMonitor(owner, agent, renewal, client, config, clock);
     }
 
     public static WorkerRole start(
@@ -140,6 +144,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         activeRole.agent.start();
         activeRole.renewal.start();
+        activeRole.certificates.start();
         activeRole.spot.ifPresent(SpotNotices::start);
         activeRole.warnings.start();
         return activeRole;
@@ -157,7 +162,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 owner.loops(),
                 client,
                 config.advertiseAddress(),
-                new InetSocketAddress(config.builtIn().bindAddress(), ClusterPorts.IMAGES));
+                new InetSocketAddress(config.builtIn().bindAddress(), ClusterPorts.IMAGES),
+                members::isMember);
     }
 
     private Optional<ImageExchange> images() {
@@ -226,6 +232,19 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     /// Requests a certificate for a new key, with the desired role.
     public void renew() {
         renewal.renewNow();
+    }
+
+    /// Tells the leader which certificate is stored, so that it refuses to recover earlier ones.
+    void reportCertificate() {
+        owner.identity()
+                .find()
+                .ifPresent(own ->
+                        agent.send(new CertificateMessage.CertificateReport(own.notBefore())));
+    }
+
+    /// Why the node's certificate keeps it out of the cluster; empty if it does not.
+    public String certificateProblem() {
+        return certificates.problem();
     }
 
     // ---- the manager role ----
@@ -315,7 +334,10 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void connected(SessionMessage.Welcome welcome) {
         runtime.heartbeat(welcome.heartbeat());
         warnings.connected();
+        members.connected();
+        reportCertificate();
         renewal.connected();
+        certificates.sessionChanged();
         runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
         images().ifPresent(ImageExchange::report);
         announce(); // after a reconnect the leader may be another one
@@ -324,6 +346,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     @Override
     public void disconnected(String why) {
         attachments.disconnected();
+        certificates.sessionChanged();
     }
 
     @Override
@@ -357,6 +380,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case CertificateMessage.RenewCertificate _ -> renewal.renewNow();
             case CertificateMessage.TrustRoot(var rootCertificate) -> owner.trust(rootCertificate);
             case CertificateMessage.RevokedOperators(var serials) -> owner.revoked(serials);
+            case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
+            case CertificateMessage.MemberStatus status -> members.received(status);
             case RoleMessage.RaftJoined answer -> raftJoined(answer);
             case TaskMessage.MeasureUsage request -> usage.measure(request);
             case AttachmentMessage.AttachReply reply -> attachments.received(reply);
@@ -384,6 +409,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        certificates.close();
         runtime.images().ifPresent(NodeImages::leave);
         spot.ifPresent(SpotNotices::close);
         warnings.close();

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Random;
 
 /// An image of random layers, which no engine has to run.
-record MadeImage(List<byte[]> layers) {
-    static byte[] layer(int seed, int sizeBytes) {
+public record MadeImage(List<byte[]> layers) {
+    public static byte[] layer(int seed, int sizeBytes) {
         byte[] content = new byte[sizeBytes];
         new Random(seed).nextBytes(content);
         return content;
@@ -29,7 +29,7 @@ record MadeImage(List<byte[]> layers) {
     }
 
     /// Stores it on a node, without a name: nobody copies it yet.
-    ClusterImage load(TestNode node, String repository) {
+    public ClusterImage load(TestNode node, String repository) {
         Map<String, Object> config =
                 Map.of(
                         "architecture",
@@ -59,7 +59,7 @@ record MadeImage(List<byte[]> layers) {
     }
 
     /// Has a node fetch an image into its store, as for a task.
-    static void fetch(TestNode node, ClusterImage image) throws InterruptedException {
+    public static void fetch(TestNode node, ClusterImage image) throws InterruptedException {
         node.membership().images().orElseThrow().tag(image);
     }
 }

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +69,8 @@ public final class TestCluster implements AutoCloseable {
                             Duration.ofMillis(200),
                             Duration.ofMillis(100)),
                     Duration.ofMillis(100),
-                    Timers.DEFAULT.leaderWait());
+                    Timers.DEFAULT.leaderWait(),
+                    Duration.ofMillis(200));
 
     /// The settings of a cluster that is yet to start.
     public static final class Builder {
@@ -79,6 +81,7 @@ public final class TestCluster implements AutoCloseable {
         private int clusterPort = Ports.free();
         private Duration heartbeat = Duration.ofSeconds(1);
         private Timers timers = TIMERS;
+        private InstantSource clock = InstantSource.system();
         private @Nullable Path operatorFolder;
         private Consumer<FakeMachine> machines = _ -> {};
         private UnaryOperator<ApiHandler> apis = UnaryOperator.identity();
@@ -124,6 +127,12 @@ public final class TestCluster implements AutoCloseable {
         /// A node is down after three of them; 1 s unless set.
         public Builder heartbeat(Duration period) {
             heartbeat = period;
+            return this;
+        }
+
+        /// The clock of all nodes. TLS clients use the real time, so {@link TestNode#api} then connects to the node's socket.
+        public Builder clock(InstantSource other) {
+            clock = other;
             return this;
         }
 
@@ -190,7 +199,8 @@ public final class TestCluster implements AutoCloseable {
                         new ApiCertificates(
                                 operator == null ? folder : operator, folder.resolve("client")),
                         new FakeTasks(),
-                        settings.apis);
+                        settings.apis,
+                        settings.clock);
     }
 
     public static Builder builder() {

@@ -4,6 +4,7 @@ import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.link.Patience;
 import belt.client.link.Route;
+import belt.client.link.UnixLink;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.Daemon;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,7 +47,8 @@ public final class TestNode {
             Duration heartbeat,
             ApiCertificates certificates,
             FakeTasks tasks,
-            UnaryOperator<ApiHandler> apis) {}
+            UnaryOperator<ApiHandler> apis,
+            InstantSource clock) {}
 
     private final String name;
     private final String address;
@@ -56,6 +59,7 @@ public final class TestNode {
     private final List<BeltException> failures = new CopyOnWriteArrayList<>();
     private volatile @Nullable Daemon daemon;
     private volatile String lastId = "";
+    private volatile Duration clockError = Duration.ZERO;
 
     TestNode(String name, String address, Shared shared) {
         this.name = name;
@@ -72,7 +76,9 @@ public final class TestNode {
                         shared.certificates().client(),
                         address,
                         shared.ports().api(),
-                        Route.DIRECT,
+                        shared.clock().equals(InstantSource.system())
+                                ? Route.DIRECT
+                                : _ -> new SingleUseLink(UnixLink.open(socket())),
                         Patience.of(CONNECT, Duration.ofMinutes(2)),
                         ChangePolicy.allowedFor(""));
         shared.certificates().issueServer(name, address, folder.resolve("tls"));
@@ -131,6 +137,11 @@ public final class TestNode {
     /// What it reports of itself.
     public FakeMachine machine() {
         return machine;
+    }
+
+    /// Sets how far its clock is ahead of the cluster's.
+    public void setClockError(Duration error) {
+        clockError = error;
     }
 
     // ---- membership
@@ -207,7 +218,13 @@ public final class TestNode {
             Path logs = Files.createDirectories(config.builtIn().logDir());
             log(logs.resolve("beltd.log"), "beltd started");
             log(logs.resolve("dockerd.log"), "engine runs");
-            daemon = new Daemon(config, machine::open, failures::add, shared.apis());
+            daemon =
+                    new Daemon(
+                            config,
+                            machine::open,
+                            failures::add,
+                            shared.apis(),
+                            () -> shared.clock().instant().plus(clockError));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

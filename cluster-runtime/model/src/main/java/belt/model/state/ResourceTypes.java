@@ -29,6 +29,7 @@ public final class ResourceTypes {
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,
+                    NodeCertificate.KIND,
                     NodeVolumes.KIND,
                     OperationRecord.KIND,
                     ProxySettings.KIND,

@@ -8,10 +8,12 @@ import belt.pki.NodeIdentity;
 import belt.pki.PkiProblem;
 import belt.pki.SignedPath;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -57,6 +59,16 @@ public final class MemberCheck implements ChainCheck<Member> {
 
     @Override
     public Member verify(List<X509Certificate> chain) throws CertificateRejected {
+        return verify(chain, _ -> clock.instant());
+    }
+
+    /// Checks everything except the validity period. The caller needs another reason to trust the peer.
+    public Member verifyIgnoringDates(List<X509Certificate> chain) throws CertificateRejected {
+        return verify(chain, leaf -> leaf.getNotAfter().toInstant());
+    }
+
+    private Member verify(List<X509Certificate> chain, Function<X509Certificate, Instant> time)
+            throws CertificateRejected {
         if (chain.isEmpty()) {
             throw new CertificateRejected(
                     PkiProblem.CERTIFICATE_MISSING, "peer has presented no certificate");
@@ -74,7 +86,7 @@ public final class MemberCheck implements ChainCheck<Member> {
                             + ", this is cluster "
                             + own.clusterId());
         }
-        SignedPath.require(chain, own.roots(), clock.instant());
+        SignedPath.require(chain, own.roots(), time.apply(leaf));
         KeyUse.CLIENT.require(leaf);
         KeyUse.SERVER.require(leaf);
         if (!roles.contains(member.role())) {

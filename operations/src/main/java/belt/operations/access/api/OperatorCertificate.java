@@ -1,13 +1,19 @@
 package belt.operations.access.api;
 
 import belt.client.Credentials;
+import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
+import belt.pki.Validity;
 import belt.pki.curve.QuickCurve;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +33,9 @@ public final class OperatorCertificate {
     /// command has replaced its file.
     public synchronized Credentials credentials() {
         long modified = modifiedMillis();
-        if (credentials == null || (modified != 0 && modified != readMillis)) {
+        if (credentials == null
+                || (modified != 0 && modified != readMillis)
+                || (aged(credentials.certificate()) && canRenew())) {
             QuickCurve.register();
             Credentials read = hasCertificate() ? stored() : null;
             if (read == null || aged(read.certificate())) {
@@ -67,8 +75,26 @@ public final class OperatorCertificate {
         if (!cluster.access().writes()) {
             return keys.withPassingCertificate(user, Credentials::read);
         }
-        keys.ensureClientCertificate(user);
+        if (old == null) {
+            keys.ensureClientCertificate(user);
+        } else {
+            renewExclusively(keys, user);
+        }
         return Credentials.read(cluster.certificates());
+    }
+
+    /// The autoscaler and a command may renew at the same time, and must not mix their keys and certificates.
+    private void renewExclusively(ClusterKeys keys, String user) {
+        Path file = cluster.pki().resolve("renewal.lock");
+        try (var channel =
+                        FileChannel.open(
+                                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = channel.lock()) {
+            AtomicFile.giveToOwnerOf(cluster.pki(), file);
+            keys.ensureClientCertificate(user);
+        } catch (IOException | OverlappingFileLockException _) {
+            keys.ensureClientCertificate(user); // some file systems have no locks
+        }
     }
 
     private boolean hasCertificate() {
@@ -80,8 +106,6 @@ public final class OperatorCertificate {
     }
 
     private boolean aged(X509Certificate certificate) {
-        Instant from = certificate.getNotBefore().toInstant();
-        Instant until = certificate.getNotAfter().toInstant();
-        return clock.instant().isAfter(ClusterKeys.halfway(from, until));
+        return Validity.of(certificate).needsRenewal(clock.instant());
     }
 }

@@ -3,11 +3,16 @@ package belt.operations.access.certificate;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.core.ShellWords;
 import belt.core.Words;
+import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.state.ClusterState;
+import belt.pki.CertificateRejected;
+import belt.pki.Operator;
 import belt.pki.Pem;
+import belt.pki.Validity;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +26,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's certificates: those on record, and those that nodes present.
@@ -33,33 +41,79 @@ public final class CertificateInspector {
     private final Supplier<ApiRoutes> routes;
     private final StoppedMachines stopped;
     private final int parallel;
+    private final Supplier<Apis> apis;
 
     public CertificateInspector(
             ClusterState cluster,
             InstantSource clock,
             Supplier<ApiRoutes> routes,
+            Supplier<Apis> apis,
             StoppedMachines stopped,
             int parallel) {
         this.cluster = cluster;
         this.clock = clock;
         this.routes = routes;
+        this.apis = apis;
         this.stopped = stopped;
         this.parallel = parallel;
     }
 
-    /// The operator's certificates and, from the records, those of the machines' APIs. No machine is asked.
-    public List<CertificateStatus> recorded(Collection<Machine> machines) {
+    /// The operator's certificates, those of the machines' APIs, and the node certificates of the machines that answer.
+    public List<CertificateStatus> recorded(Collection<Machine> machines)
+            throws InterruptedException {
         Instant now = now();
         var all = new ArrayList<>(ofOperator(now));
-        for (Machine machine : machines) {
-            all.add(
-                    CertificateStatus.of(
-                            machine.name(),
-                            CertificateStatus.Kind.SERVER,
-                            read(cluster.serverCertificate(machine.name())),
-                            now));
-        }
+        all.addAll(collect(machines, machine -> Optional.of(ofApi(machine, now))));
+        all.addAll(ofNodes(machines));
         return List.copyOf(all);
+    }
+
+    /// The node certificates of the machines that answer and are in a cluster.
+    public List<CertificateStatus> ofNodes(Collection<Machine> machines)
+            throws InterruptedException {
+        Apis clients = apis.get();
+        List<Machine> asked =
+                machines.stream().filter(machine -> !StoppedMachines.isRecorded(machine)).toList();
+        return collect(
+                clients.answering(asked).stream().map(Apis.Reached::machine).toList(),
+                machine ->
+                        clients.of(machine)
+                                .system()
+                                .findCertificateExpiry()
+                                .map(end -> CertificateStatus.ofNode(machine.name(), end, now())));
+    }
+
+    private List<CertificateStatus> collect(
+            Collection<Machine> machines, Function<Machine, Optional<CertificateStatus>> query)
+            throws InterruptedException {
+        var jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(machine.name(), () -> query.apply(machine)))
+                        .toList();
+        var found = new ArrayList<CertificateStatus>();
+        for (var outcome : new Fanout(parallel).run(jobs)) {
+            if (outcome instanceof Outcome.Done<Optional<CertificateStatus>>(_, var status)) {
+                status.ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    /// Once the recorded certificate is due, the node should have renewed it, so the node is asked.
+    private CertificateStatus ofApi(Machine machine, Instant now) {
+        X509Certificate stored = read(cluster.serverCertificate(machine.name()));
+        var recorded =
+                CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, stored, now);
+        if (stored == null || !Validity.of(stored).needsRenewal(now)) {
+            return recorded;
+        }
+        try {
+            CertificateStatus live = presented(machine, null, now);
+            return live.silent() ? recorded : live;
+        } catch (BeltException _) {
+            return recorded;
+        }
     }
 
     /// The operator's certificates, and what each machine's API presents at this moment.
@@ -83,13 +137,23 @@ public final class CertificateInspector {
                                         name, String.valueOf(problem.getMessage()));
                     });
         }
+        all.addAll(ofNodes(machines));
         return List.copyOf(all);
     }
 
     /// Warnings about the certificates that a command on these machines' APIs relies on, from 30 days before their end.
     public List<String> warnings(Collection<Machine> machines) {
         Instant now = now();
-        return recorded(machines).stream()
+        Stream<CertificateStatus> servers =
+                machines.stream()
+                        .filter(machine ->
+                                Optional.ofNullable(read(cluster.serverCertificate(machine.name())))
+                                        .filter(stored ->
+                                                isNear(now, stored.getNotAfter().toInstant()))
+                                        .isPresent())
+                        .limit(MAX_WARNINGS)
+                        .map(machine -> ofApi(machine, now));
+        return Stream.concat(ofOperator(now).stream(), servers)
                 .filter(each -> each.end().filter(end -> isNear(now, end)).isPresent())
                 .limit(MAX_WARNINGS)
                 .map(each -> warning(each, now))
@@ -100,15 +164,37 @@ public final class CertificateInspector {
         return now.isBefore(end) && now.isAfter(end.minus(CertificateStatus.NOTICE));
     }
 
-    private static String warning(CertificateStatus status, Instant now) {
+    private String warning(CertificateStatus status, Instant now) {
         int days = (int) Duration.between(now, status.end().orElse(now)).toDays();
         String whose =
                 switch (status.kind()) {
                     case CA -> "the cluster's operator CA";
                     case CLIENT -> "your certificate for the cluster";
-                    case SERVER -> "the certificate of " + status.owner();
+                    case SERVER, NODE -> "the certificate of " + status.owner();
                 };
-        return whose + " expires in " + Words.count(days, "day") + ": belt cert renew";
+        return whose
+                + " expires in "
+                + Words.count(days, "day")
+                + ": "
+                + (status.kind() == CertificateStatus.Kind.CLIENT
+                        ? findAdminRenewal()
+                                .map(command -> "ask an admin to run " + command)
+                                .orElse("belt cert renew")
+                        : "belt cert renew");
+    }
+
+    /// The command with which an admin renews the certificate of a personal folder, which cannot renew its own.
+    public Optional<String> findAdminRenewal() {
+        X509Certificate own = read(cluster.folder().resolve("certs/cert.pem"));
+        if (own == null || !cluster.isPersonal()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    "belt operator renew " + ShellWords.join(List.of(Operator.of(own).name())));
+        } catch (CertificateRejected _) {
+            return Optional.empty();
+        }
     }
 
     private Instant now() {

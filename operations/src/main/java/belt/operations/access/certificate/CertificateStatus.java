@@ -10,15 +10,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param owner `operator`, or a machine's name
 /// @param kind what it is for
-/// @param certificate null if there is none
+/// @param notAfter null if there is no certificate
 /// @param problem empty if it is good
 /// @param silent whether nobody answered who could present it
 public record CertificateStatus(
-        String owner,
-        Kind kind,
-        @Nullable X509Certificate certificate,
-        String problem,
-        boolean silent) {
+        String owner, Kind kind, @Nullable Instant notAfter, String problem, boolean silent) {
     /// How long before its end a certificate is reported.
     public static final Duration NOTICE = Duration.ofDays(30);
 
@@ -29,13 +25,20 @@ public record CertificateStatus(
         /// The operator presents it to nodes.
         CLIENT,
         /// A node's Docker API presents it.
-        SERVER
+        SERVER,
+        /// A node presents it to other nodes.
+        NODE
     }
 
     /// Judges a certificate by its dates alone.
     static CertificateStatus of(
             String owner, Kind kind, @Nullable X509Certificate certificate, Instant now) {
-        return new CertificateStatus(owner, kind, certificate, problem(certificate, now), false);
+        return new CertificateStatus(
+                owner,
+                kind,
+                certificate == null ? null : certificate.getNotAfter().toInstant(),
+                problem(certificate, now),
+                false);
     }
 
     private static String problem(@Nullable X509Certificate certificate, Instant now) {
@@ -52,13 +55,19 @@ public record CertificateStatus(
         return now.isBefore(end.minus(NOTICE)) ? "" : "expires soon";
     }
 
+    /// A node certificate never counts as expiring soon, because its whole lifetime may be an hour.
+    static CertificateStatus ofNode(String owner, Instant notAfter, Instant now) {
+        return new CertificateStatus(
+                owner, Kind.NODE, notAfter, now.isAfter(notAfter) ? "expired" : "", false);
+    }
+
     /// One that a node could not present.
     static CertificateStatus silent(String owner, String why) {
         return new CertificateStatus(owner, Kind.SERVER, null, why, true);
     }
 
     CertificateStatus withProblem(String text) {
-        return new CertificateStatus(owner, kind, certificate, text, silent);
+        return new CertificateStatus(owner, kind, notAfter, text, silent);
     }
 
     public boolean good() {
@@ -67,6 +76,6 @@ public record CertificateStatus(
 
     /// When it ends.
     public Optional<Instant> end() {
-        return Optional.ofNullable(certificate).map(each -> each.getNotAfter().toInstant());
+        return Optional.ofNullable(notAfter);
     }
 }

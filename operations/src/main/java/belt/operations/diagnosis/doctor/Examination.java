@@ -250,7 +250,7 @@ public final class Examination {
                         say(node + " is in no cluster: left out");
                     } else if (known.info().failed() && !disks.isEmpty()) {
                         unexamined.addAll(disks);
-                    } else if (known.info().failed()) {
+                    } else if (known.info().failed() || !known.info().error().isEmpty()) {
                         unexamined.add(
                                 Finding.of(
                                         Cause.NODE_FAILED,

@@ -18,6 +18,7 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class RecoveryWaiter {
     Map<String, BeltException> asMembers(List<Machine> machines) throws InterruptedException {
         Map<String, BeltException> failed = asNodes(machines);
         var waiting = new HashSet<String>();
+        var reasons = new HashMap<String, String>();
         machines.stream()
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
@@ -98,7 +100,7 @@ public final class RecoveryWaiter {
         Deadline deadline = Deadline.in(timeout);
         while (!waiting.isEmpty() && !deadline.passed()) {
             stop.check();
-            waiting.removeAll(ready());
+            waiting.removeAll(ready(reasons));
             if (!waiting.isEmpty()) {
                 Set<String> locked =
                         locked(
@@ -121,7 +123,9 @@ public final class RecoveryWaiter {
                         name,
                         new BeltException.StillRunning(
                                 OperateProblem.NOT_READY,
-                                name + " runs again, and its node is not ready yet")));
+                                name
+                                        + " runs again, and its node is not ready yet"
+                                        + reasons.getOrDefault(name, ""))));
         return failed;
     }
 
@@ -164,13 +168,16 @@ public final class RecoveryWaiter {
         return names;
     }
 
-    private Collection<String> ready() throws InterruptedException {
+    /// @param reasons receives the leader's status messages of the other nodes, such as an expired certificate
+    private Collection<String> ready(Map<String, String> reasons) throws InterruptedException {
         var ready = new HashSet<String>();
         try {
             nodesByName()
                     .forEach((name, node) -> {
                         if (node.ready() && (!node.manager() || node.reachable())) {
                             ready.add(name);
+                        } else if (!node.message().isEmpty()) {
+                            reasons.put(name, ": " + node.message());
                         }
                     });
         } catch (BeltException.Unreachable e) {

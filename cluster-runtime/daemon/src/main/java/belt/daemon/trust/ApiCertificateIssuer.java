@@ -1,0 +1,76 @@
+package belt.daemon.trust;
+
+import belt.api.CertificateMessage;
+import belt.control.ops.ResourceOps;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.http.json.JsonBodies;
+import belt.model.StoredResource;
+import belt.model.state.MirrorPart;
+import belt.pki.CertificateRejected;
+import belt.pki.OperatorCa;
+import belt.pki.Pem;
+import belt.pki.Validity;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
+import belt.store.Store;
+import belt.store.SystemState;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
+
+/// Renews the certificates of the nodes' APIs on the leader, with the operator CA from the mirror of the operators' folder. Key and names
+/// stay the same, so a node gains nothing by sending another node's certificate.
+public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSource clock) {
+    private static final String ROOT = "pki/ca.pem";
+    private static final String KEY = "pki/ca-key.pem";
+
+    public CertificateMessage.ApiCertificate renew(CertificateMessage.ApiCertificate present) {
+        try {
+            Map<String, String> files = mirroredKeys();
+            String root = files.get(ROOT);
+            String key = files.get(KEY);
+            if (root == null || key == null) {
+                return failure("the cluster has no copy of the operator CA");
+            }
+            var ca = OperatorCa.of(root, Secret.of(key), clock);
+            if (!Validity.of(ca.root()).contains(clock.instant())) {
+                return failure(
+                        "the operator CA "
+                                + Validity.of(ca.root()).describeViolation(clock.instant()));
+            }
+            return new CertificateMessage.ApiCertificate(
+                    ca.renewServer(Pem.certificates(present.pem()).getFirst()).pem(), "");
+        } catch (BeltException | CertificateRejected e) {
+            return failure(String.valueOf(e.getMessage()));
+        } catch (IOException | ApiError _) { // the parser's message could quote a key
+            return failure("the cluster's copy of the operator CA is damaged");
+        }
+    }
+
+    /// A part of the mirror is a deflated JSON object that maps file names to their content.
+    private Map<String, String> mirroredKeys() throws IOException {
+        var files = new HashMap<String, String>();
+        for (StoredResource part : store.read(view -> SystemState.list(view, MirrorPart.KIND))) {
+            if (part.name().startsWith("keys-")) {
+                try (var in =
+                        new InflaterInputStream(
+                                new ByteArrayInputStream(resources.secret(part).toArray()))) {
+                    Fields entries = JsonBodies.parse(in.readAllBytes());
+                    Stream.of(ROOT, KEY)
+                            .filter(name -> !entries.text(name).isEmpty())
+                            .forEach(name -> files.put(name, entries.text(name)));
+                }
+            }
+        }
+        return files;
+    }
+
+    private static CertificateMessage.ApiCertificate failure(String reason) {
+        return new CertificateMessage.ApiCertificate("", reason);
+    }
+}
