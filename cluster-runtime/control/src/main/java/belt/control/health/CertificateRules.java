@@ -37,24 +37,24 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                     expiring("cluster CA", "", "the cluster CA", root, now)
                             .withCommand("belt swarm ca --rotate"));
         }
-        var operators = new HashMap<String, Instant>();
-        cluster.operators().stream()
-                .filter(each -> each.revoked() == null)
-                .forEach(each ->
-                        operators.merge(
-                                each.name(), each.expires(), (a, b) -> a.isAfter(b) ? a : b));
-        operators.forEach((name, expiry) -> {
-            if (isNear(expiry)) {
-                found.accept(
-                        expiring(
-                                        "operator " + name,
-                                        "",
-                                        "the certificate of operator " + name,
-                                        expiry,
-                                        now)
-                                .withCommand("belt operator ls"));
-            }
-        });
+        cluster.operatorExpiries()
+                .forEach(operator -> {
+                    String name = operator.name();
+                    Instant expiry = operator.expires();
+                    if (isNear(expiry)) {
+                        found.accept(
+                                expiring(
+                                                "operator " + name,
+                                                "",
+                                                "the certificate of operator " + name,
+                                                expiry,
+                                                now)
+                                        .withCommand(
+                                                operator.isMonitor()
+                                                        ? "belt monitor up NODE"
+                                                        : "belt operator renew " + name));
+                    }
+                });
     }
 
     /// @param hosts the hosts with an HTTPS route, each with the name of a service that it leads to
