@@ -2,6 +2,7 @@ package belt.client;
 
 import static belt.client.ApiRequests.word;
 
+import belt.core.probe.RequestProbe;
 import java.time.Duration;
 import java.util.List;
 
@@ -61,5 +62,10 @@ public final class DiagnosticsClient {
     /// @return the number of repairs
     public long repairNetworks() {
         return api.object(api.post("/belt/v1/diagnosis/repair")).number("Repairs");
+    }
+
+    /// Has the node send and answer test requests.
+    public RequestProbe requests() {
+        return new RequestProbeClient(api);
     }
 }

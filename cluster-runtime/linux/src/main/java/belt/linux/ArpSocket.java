@@ -22,7 +22,7 @@ public final class ArpSocket implements AutoCloseable {
     private final RawSocket socket =
             new RawSocket(PACKET, RawSocket.DATAGRAMS, Short.toUnsignedInt(inNetworkOrder(ARP)));
 
-    private static short inNetworkOrder(short number) {
+    static short inNetworkOrder(short number) {
         return ByteOrder.nativeOrder().equals(ByteOrder.BIG_ENDIAN)
                 ? number
                 : Short.reverseBytes(number);

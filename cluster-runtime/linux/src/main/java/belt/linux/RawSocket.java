@@ -31,6 +31,7 @@ final class RawSocket implements AutoCloseable {
     private final Arena arena = Arena.ofAuto();
     private final MemorySegment packet = arena.allocate(MAX_PACKET_BYTES);
     private final MemorySegment address = arena.allocate(MAX_ADDRESS_BYTES, Integer.BYTES);
+    private final MemorySegment addressLength = arena.allocate(ValueLayout.JAVA_INT);
     private final int descriptor;
 
     /// @throws BeltException.OperationFailed without the right to raw sockets
@@ -103,6 +104,16 @@ final class RawSocket implements AutoCloseable {
         return Sockets.receive(descriptor, packet.fill((byte) 0)) > 0
                 ? packet.asByteBuffer()
                 : null;
+    }
+
+    /// As {@link #receive}, and fills in a {@link #socketAddress} with the packet's origin.
+    @Nullable ByteBuffer receiveFrom(ByteBuffer origin) {
+        addressLength.set(ValueLayout.JAVA_INT, 0, MAX_ADDRESS_BYTES);
+        if (Sockets.receiveFrom(descriptor, packet.fill((byte) 0), address, addressLength) <= 0) {
+            return null;
+        }
+        origin.put(0, address.asByteBuffer(), 0, MAX_ADDRESS_BYTES);
+        return packet.asByteBuffer();
     }
 
     /// RFC 1071, of an even number of bytes from a position to the end.

@@ -23,7 +23,18 @@ final class Sockets {
     private static final MethodHandle RECEIVE =
             Native.link("recv", FunctionDescriptor.of(SIZE, INT, POINTER, SIZE, INT));
 
+    private static final MethodHandle RECEIVE_FROM =
+            Native.link(
+                    "recvfrom",
+                    FunctionDescriptor.of(SIZE, INT, POINTER, SIZE, INT, POINTER, POINTER));
+
     private Sockets() {}
+
+    static int receiveFrom(
+            int socket, MemorySegment buffer, MemorySegment from, MemorySegment fromLength) {
+        return Native.call(
+                "recvfrom", RECEIVE_FROM, socket, buffer, buffer.byteSize(), 0, from, fromLength);
+    }
 
     static int open(int family, int type, int protocol) {
         return Native.call("socket", SOCKET, family, type, protocol);

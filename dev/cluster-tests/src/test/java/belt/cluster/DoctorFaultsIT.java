@@ -2,16 +2,20 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,7 @@ class DoctorFaultsIT extends SharedCluster {
                 docker service create -d --no-resolve-image --name each --mode global --network tasks hello
                 """);
         sh.awaitReplicas("each", 4);
+        Terminal.NODES.forEach(node -> sh.ssh(node, "set -e\n" + ForeignFault.HARMLESS));
         sh.ok("belt exec 'node[1:4]' -- 'iptables -t mangle -F; iptables-save >/tmp/rules'");
         sh.await("belt doctor", ".*healthy: 4 nodes");
     }
@@ -110,6 +115,50 @@ class DoctorFaultsIT extends SharedCluster {
         sh.ssh(fault.node(), inject);
         mend(List.of(fault), Set.copyOf(List.of(fault.node(), "node3")));
         sh.ssh(fault.node(), DrawnFault.RESTORE);
+    }
+
+    /// The seed chooses the nodes. `-Dbelt.faults=REGEX` selects faults by name.
+    @Test
+    void foreignFaultsAreProvenOrLocated() throws InterruptedException {
+        var random = new Random(SEED);
+        var softly = new SoftAssertions();
+        for (ForeignFault fault : ForeignFault.ALL) {
+            // Workers only: a node that loses its manager also loses its tasks.
+            var workers = new ArrayList<>(Terminal.NODES.subList(1, 4));
+            Collections.shuffle(workers, random);
+            if (fault.name().matches(System.getProperty("belt.faults", ".*"))) {
+                String report = examine(fault, workers.get(0), workers.get(1));
+                System.out.println(fault.name() + " on " + workers.getFirst() + "\n" + report);
+                softly.assertThat(
+                                FINDING.matcher(report)
+                                        .results()
+                                        .map(each -> each.group(1) + " " + each.group(3))
+                                        .toList())
+                        .as(fault.name())
+                        .containsExactly(workers.getFirst() + " " + fault.cause());
+                softly.assertThat(report)
+                        .as(fault.name())
+                        .containsPattern("(?s)" + fault.evidence())
+                        .doesNotContain("harmless", "192.0.2.", "198.51.100.");
+            }
+        }
+        softly.assertAll();
+        sh.await("belt doctor", ".*healthy: 4 nodes");
+    }
+
+    private String examine(ForeignFault fault, String node, String peer) {
+        String variables =
+                sh.ok(
+                        "echo \"set -e; own=$%s peer=$%s spare=${node1%%.*}.250;\""
+                                .formatted(node, peer));
+        Consumer<String> run = fault.middlebox() ? sh::ok : script -> sh.ssh(node, script);
+        run.accept(variables + fault.inject());
+        try {
+            Operator.Result doctor = sh.run("belt doctor");
+            return doctor.out() + doctor.err();
+        } finally {
+            run.accept(variables + fault.undo());
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package belt.daemon.api;
 
+import belt.core.probe.RequestProbe;
 import belt.daemon.config.HostPort;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.LocalNode;
@@ -208,5 +209,10 @@ record DaemonDiagnosis(
     @Override
     public int repair() throws InterruptedException {
         return networks.repair();
+    }
+
+    @Override
+    public RequestProbe requests() {
+        return networks.requests();
     }
 }

@@ -12,7 +12,6 @@ import java.time.Duration;
 /// |---|---|
 /// | `before`, `after` | the dropping rules of legacy iptables with their counters: these leave no trace |
 /// | `trace` | pairs from `nft monitor trace`: a packet, and the rule or policy that dropped it. Missing if nft refuses |
-/// | `routes` | routes that discard packets |
 /// | `ufw` | none; the section is there if ufw is enabled |
 public final class DropScript {
     private DropScript() {}

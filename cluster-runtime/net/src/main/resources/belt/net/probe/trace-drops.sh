@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints the firewall rules and routes that drop probe packets.
+# Prints the firewall rules that drop probe packets.
 : "${seconds?}" "${data_port?}" "${first_port?}" "${last_port?}"
 counters() {
     echo "== $1"
@@ -25,6 +25,4 @@ else
     sleep "$seconds"
 fi
 counters after
-echo '== routes'
-ip route | grep -E '^(blackhole|unreachable|prohibit) '
 ! grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || echo '== ufw'

@@ -37,7 +37,7 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
     }
 
     /// Whether an address lies in the ingress network's range.
-    static boolean covers(NetworkDelivery ingress, String address) {
+    public static boolean covers(NetworkDelivery ingress, String address) {
         return Cidr.find(address).stream()
                 .anyMatch(one ->
                         ingress.network().subnets().stream()

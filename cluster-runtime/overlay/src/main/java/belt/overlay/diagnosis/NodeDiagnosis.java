@@ -1,5 +1,6 @@
 package belt.overlay.diagnosis;
 
+import belt.core.probe.RequestProbe;
 import belt.model.ServiceId;
 import belt.net.probe.DropScript;
 import belt.overlay.host.Host;
@@ -19,6 +20,7 @@ public final class NodeDiagnosis {
     private final WayProbe ways;
     private final PathWatch paths;
     private final Supplier<String> standbyProblem;
+    private final RequestProbe requests;
 
     public NodeDiagnosis(Host host, KernelNetworks kernel, Supplier<String> standbyProblem) {
         this.standbyProblem = standbyProblem;
@@ -27,6 +29,7 @@ public final class NodeDiagnosis {
         this.probe = new PathProbe(host);
         this.ways = new WayProbe(host, ResolverFile.HOST);
         this.paths = new PathWatch(host);
+        this.requests = new NodeRequestProbe(host, kernel);
     }
 
     /// What the kernel says now.
@@ -101,5 +104,9 @@ public final class NodeDiagnosis {
     /// @return the number of repairs
     public int repair() throws InterruptedException {
         return kernel.reconcile();
+    }
+
+    public RequestProbe requests() {
+        return requests;
     }
 }

@@ -91,7 +91,7 @@ public final class PathProbe {
                     "node " + host.name() + " is being examined by another belt doctor");
         }
         try {
-            ProbeTunnel tunnel = ProbeTunnel.open(host, order);
+            ProbeTunnel tunnel = ProbeTunnel.open(host, ProbeTunnel.Use.DATAGRAMS, order);
             try (Sockets sockets = Sockets.open(host, tunnel)) {
                 return probe(order, tunnel, sockets);
             } finally {

@@ -16,32 +16,32 @@ import java.util.List;
 /// @param order the addresses, the port and the size
 /// @param state whether it can be used
 /// @param error the kernel's message if it cannot; else empty
-record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
-    /// The last identifier there is; the cluster gives its networks the first ones.
-    private static final int VNI = 0xff_ffff;
+record ProbeTunnel(Host host, Use use, ProbeOrder order, Tunnel state, String error) {
+    /// Each use has its own network, so that both can run at once. They take the last identifiers; the cluster's networks get the first.
+    record Use(int vni, String device, String namespace) {
+        static final Use DATAGRAMS = new Use(0xff_ffff, "beltprobe", "probe");
+        static final Use REQUESTS = new Use(0xff_fffe, "beltprobetcp", "probe-requests");
+    }
 
-    private static final String DEVICE = "beltprobe";
-    private static final String NAMESPACE = "probe";
-
-    static ProbeTunnel open(Host host, ProbeOrder order) throws InterruptedException {
-        remove(host); // left by a beltd that was killed
-        String place = host.place(NAMESPACE);
+    static ProbeTunnel open(Host host, Use use, ProbeOrder order) throws InterruptedException {
+        remove(host, use); // left by a beltd that was killed
+        String place = host.place(use.namespace());
         Command.of("ip", "netns", "add", place).output();
-        String error = link(host, order);
+        String error = link(host, use, order);
         if (error.isEmpty()) {
-            host.batch(place, "ip", addresses(host, order));
-            host.batch(place, "bridge", forwarding(order));
+            host.batch(place, "ip", addresses(host, use, order));
+            host.batch(place, "bridge", forwarding(use, order));
         }
-        return new ProbeTunnel(host, order, stateOf(error), error);
+        return new ProbeTunnel(host, use, order, stateOf(error), error);
     }
 
     /// @return the kernel's message if it refuses; else empty
-    private static String link(Host host, ProbeOrder order) throws InterruptedException {
-        String place = host.place(NAMESPACE);
+    private static String link(Host host, Use use, ProbeOrder order) throws InterruptedException {
+        String place = host.place(use.namespace());
         String add =
                 "ip link add name %s type vxlan id %d dstport %d nolearning local %s"
-                        .formatted(DEVICE, VNI, order.port(), host.address());
-        String move = "ip link set dev " + DEVICE + " netns " + place;
+                        .formatted(use.device(), use.vni(), order.port(), host.address());
+        String move = "ip link set dev " + use.device() + " netns " + place;
         String error = run(host, Host.NODE, add);
         if (error.isEmpty()) {
             error = run(host, Host.NODE, move);
@@ -52,7 +52,7 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
                         host,
                         place,
                         "ip link set dev %s address %s mtu %d up"
-                                .formatted(DEVICE, mac(order.self()), innerMtu(host, order)))
+                                .formatted(use.device(), mac(order.self()), innerMtu(host, order)))
                 : error;
     }
 
@@ -77,24 +77,28 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
         };
     }
 
-    private static List<String> addresses(Host host, ProbeOrder order) {
+    private static List<String> addresses(Host host, Use use, ProbeOrder order) {
         var lines = new ArrayList<String>();
-        lines.add("addr add " + address(order.self()) + "/32 dev " + DEVICE);
+        lines.add("addr add " + address(order.self()) + "/32 dev " + use.device());
         // locked: else the kernel would cut packets to a size that it has learnt to pass
-        lines.add("route add 198.18.0.0/15 dev " + DEVICE + " mtu lock " + innerMtu(host, order));
+        lines.add(
+                "route add 198.18.0.0/15 dev "
+                        + use.device()
+                        + " mtu lock "
+                        + innerMtu(host, order));
         for (Peer peer : order.peers()) {
             lines.add(
                     "neigh replace %s lladdr %s dev %s nud permanent"
-                            .formatted(address(peer.number()), mac(peer.number()), DEVICE));
+                            .formatted(address(peer.number()), mac(peer.number()), use.device()));
         }
         return lines;
     }
 
-    private static List<String> forwarding(ProbeOrder order) {
+    private static List<String> forwarding(Use use, ProbeOrder order) {
         return order.peers().stream()
                 .map(peer ->
                         "fdb replace %s dev %s dst %s self permanent"
-                                .formatted(mac(peer.number()), DEVICE, peer.address()))
+                                .formatted(mac(peer.number()), use.device(), peer.address()))
                 .toList();
     }
 
@@ -113,23 +117,23 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
 
     /// The tunnel's namespace.
     String place() {
-        return host.place(NAMESPACE);
+        return host.place(use.namespace());
     }
 
-    private static void remove(Host host) throws InterruptedException {
-        String place = host.place(NAMESPACE);
+    private static void remove(Host host, Use use) throws InterruptedException {
+        String place = host.place(use.namespace());
         if (host.command(Host.NODE, "ip", "netns", "list")
                 .run()
                 .out()
                 .lines()
                 .anyMatch(line -> line.split(" ")[0].equals(place))) {
-            Command.of("ip", "-n", place, "link", "del", DEVICE).run();
+            Command.of("ip", "-n", place, "link", "del", use.device()).run();
             Command.of("ip", "netns", "del", place).run();
         }
-        host.command(Host.NODE, "ip", "link", "del", DEVICE).run();
+        host.command(Host.NODE, "ip", "link", "del", use.device()).run();
     }
 
     void remove() throws InterruptedException {
-        remove(host);
+        remove(host, use);
     }
 }

@@ -5,6 +5,8 @@ import belt.model.Network;
 import belt.model.Network.Subnet;
 import belt.model.Protocol;
 import belt.overlay.desired.DesiredState;
+import belt.overlay.desired.MeshEntrance;
+import belt.overlay.desired.MeshRules;
 import belt.overlay.desired.PortGuard;
 import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;
@@ -16,20 +18,27 @@ import java.util.List;
 ///
 /// @param ports the published ones that this node forwards
 /// @param networks those with a task on this node, ingress too
-public record Destinations(List<Port> ports, List<OnNetwork> networks) {
+/// @param ingress the id of the ingress network; empty if there is none
+public record Destinations(List<Port> ports, List<OnNetwork> networks, String ingress) {
     public Destinations {
         ports = List.copyOf(ports);
         networks = List.copyOf(networks);
     }
 
     /// @param service its id
-    public record Port(int published, Protocol protocol, String service) {}
+    /// @param onIngress whether all its tasks are reached through the ingress network, and see the client's source port
+    public record Port(int published, Protocol protocol, String service, boolean onIngress) {}
 
     /// @param gateway its IPv4 address, at which the name server listens
     /// @param tasks the IPv4 addresses of this node's
     /// @param services none on the ingress network
     public record OnNetwork(
-            String name, String gateway, List<String> tasks, List<Service> services) {
+            String id,
+            boolean ingress,
+            String name,
+            String gateway,
+            List<String> tasks,
+            List<Service> services) {
         public OnNetwork {
             tasks = List.copyOf(tasks);
             services = List.copyOf(services);
@@ -45,12 +54,25 @@ public record Destinations(List<Port> ports, List<OnNetwork> networks) {
                         .filter(each ->
                                 guard.isOurs(PortKey.of(each)) && hasTask(table.targets(each)))
                         .map(each ->
-                                new Port(each.published(), each.protocol(), each.service().value()))
+                                new Port(
+                                        each.published(),
+                                        each.protocol(),
+                                        each.service().value(),
+                                        table.ingress()
+                                                        .filter(ingress ->
+                                                                !MeshRules.covers(
+                                                                        ingress, host.address()))
+                                                        .isPresent()
+                                                && table.targets(each).others().stream()
+                                                        .allMatch(backend ->
+                                                                MeshEntrance.isOnIngress(
+                                                                        each, backend))))
                         .toList(),
                 table.networks().stream()
                         .map(each -> on(each.network(), table, host))
                         .filter(each -> !each.tasks().isEmpty())
-                        .toList());
+                        .toList(),
+                table.ingress().map(each -> each.network().id()).orElse(""));
     }
 
     private static boolean hasTask(NetworkTable.Targets targets) {
@@ -66,6 +88,8 @@ public record Destinations(List<Port> ports, List<OnNetwork> networks) {
                                         && each.host().equals(host.address()))
                         .toList();
         return new OnNetwork(
+                network.id(),
+                network.spec().ingress(),
                 network.spec().name(),
                 firstIpv4(network.subnets().stream().map(Subnet::gateway).toList()),
                 DesiredState.addresses(here, "ip"),

@@ -41,7 +41,39 @@ public enum Cause implements ProblemCode {
             "wrong-interface",
             "the node advertises an address that the others do not reach",
             "belt repair NODE"),
+    ADDRESS_REWRITTEN(
+            "address-rewritten",
+            "a NAT rule changes the address of the cluster's packets",
+            Cause.OWN_FIREWALL),
+    UNTRACKED(
+            "untracked",
+            "a rule disables connection tracking for packets that need NAT",
+            Cause.OWN_FIREWALL),
+    MISROUTED(
+            "misrouted",
+            "a route sends the cluster's packets the wrong way",
+            "belt ssh NODE -- 'ip rule; ip route show table all'"),
+    WRONG_NEIGHBOUR(
+            "wrong-neighbour",
+            "a static neighbour entry has the wrong MAC address",
+            "belt ssh NODE ip neigh"),
+    IPSEC_DROPS(
+            "ipsec-drops",
+            "an IPsec policy discards the cluster's packets",
+            "belt ssh NODE sudo ip xfrm policy"),
     UNREACHABLE("unreachable", "no packets arrive", Cause.FIREWALL),
+    RULE_DROPS(
+            "rule-drops",
+            "a firewall rule drops or rejects packets of requests",
+            Cause.OWN_FIREWALL),
+    TRAFFIC_CONTROL_DROPS(
+            "traffic-control-drops",
+            "traffic control drops or redirects packets",
+            "belt ssh NODE sudo tc qdisc"),
+    REQUESTS_FAIL(
+            "requests-fail",
+            "requests fail, and the cause is not known",
+            "belt help doctor.requests-fail"),
     SITE_UNREACHABLE(
             "site-unreachable", "no packets pass the tunnel between two sites", Cause.FIREWALL),
     DATA_PORT_TAKEN(
@@ -114,6 +146,10 @@ public enum Cause implements ProblemCode {
             "inconclusive",
             "the node is too slow to tell whether packets are lost",
             "belt ssh NODE top -bn1"),
+    REQUESTS_UNTESTED(
+            "requests-untested",
+            "the node could not run the test requests",
+            "belt logs --unit beltd NODE"),
     PORT_TAKEN(
             "port-taken",
             "another program of the node has the published port",

@@ -67,13 +67,10 @@ record DropOutput(String node, Map<String, List<String>> sections) {
                                 Comparator.comparingLong(each ->
                                         before.getOrDefault(each.getKey(), 0L) - each.getValue()))
                         .map(Map.Entry::getKey);
-        Stream<DropRule> routes =
-                lines("routes").stream()
-                        .map(each -> new DropRule(node, Tool.ROUTE, null, each, 0, Set.of()));
-        return Stream.of(traced(dataPort), counted, routes).flatMap(each -> each).toList();
+        return Stream.concat(traced(dataPort), counted).toList();
     }
 
-    private List<String> lines(String section) {
+    List<String> lines(String section) {
         return sections.getOrDefault(section, List.of());
     }
 

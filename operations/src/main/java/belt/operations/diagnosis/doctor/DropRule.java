@@ -2,26 +2,21 @@ package belt.operations.diagnosis.doctor;
 
 import belt.net.probe.Purpose;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A rule, policy or route of a node that discarded packets while probes were sent.
+/// A rule or policy of a node that discarded packets while probes were sent.
 ///
 /// @param node the machine's name
-/// @param chain null for a route
 /// @param text as its tool prints it; `policy drop` for a policy
 /// @param handle the number by which nft knows it; 0 for none
 /// @param packets the probes that were seen to end there; none where the tool leaves no trace
 public record DropRule(
-        String node,
-        Tool tool,
-        @Nullable Chain chain,
-        String text,
-        long handle,
-        Set<Packet> packets) {
+        String node, Tool tool, Chain chain, String text, long handle, Set<Packet> packets) {
     static final String POLICY = "policy drop";
 
     public DropRule {
@@ -34,8 +29,7 @@ public record DropRule(
         IPTABLES,
         LEGACY_IPTABLES,
         UFW,
-        FIREWALLD,
-        ROUTE
+        FIREWALLD
     }
 
     public record Chain(String family, String table, String name) {}
@@ -72,7 +66,7 @@ public record DropRule(
     boolean filtersForwarding() {
         return isTraced()
                 ? packets.stream().allMatch(Packet::isForwarded)
-                : chain != null && chain.name().matches("FORWARD|DOCKER.*");
+                : chain.name().matches("FORWARD|DOCKER.*");
     }
 
     /// The same with only some of its packets, for a remedy that admits no more than these.
@@ -89,18 +83,24 @@ public record DropRule(
     /// A finding that blames this rule, with the command that gets packets past it.
     Finding blamed(Cause cause, List<String> seen) {
         String where =
-                chain == null
-                        ? "a route"
-                        : "chain "
-                                + chain.name()
-                                + " of table "
-                                + chain.family()
-                                + " "
-                                + chain.table();
-        String how =
-                chain == null || isTraced() ? " drops them in " : " counted drops meanwhile in ";
+                "chain " + chain.name() + " of table " + chain.family() + " " + chain.table();
+        String how = isTraced() ? " drops them in " : " counted drops meanwhile in ";
         var evidence = new ArrayList<>(seen);
-        evidence.add(node + (chain == null ? " discards them by " : how) + where + ": " + text);
+        evidence.add(node + how + where + ": " + text);
         return Finding.mended(cause, node, evidence, new RuleRemedy(this).commands());
+    }
+
+    /// Whether the protocol and port of a legacy rule allow it to match a probe. If not, its counter rose for other traffic.
+    ///
+    /// @param ports none if the destination port is not known
+    boolean mayMatch(String protocols, int... ports) {
+        String protocol = RouteLookup.after("-p", text);
+        String port = RouteLookup.after("--dport", text);
+        return text.contains("! ")
+                || ((protocol.isEmpty() || protocol.matches(protocols))
+                        && (ports.length == 0
+                                || !port.matches("\\d{1,5}")
+                                || Arrays.stream(ports)
+                                        .anyMatch(each -> each == Integer.parseInt(port))));
     }
 }

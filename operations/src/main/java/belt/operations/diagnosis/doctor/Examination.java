@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -146,13 +147,35 @@ public final class Examination {
                                 .orElse(0));
         // also those that fell silent during the probes: an address may pass to and fro between two
         // machines
-        return Diagnosis.of(
-                probed.nodes(),
-                unexamined,
-                addressesOfSilent(machines, unexamined),
-                probed.unknown(),
-                managerCauses,
-                firewall);
+        Diagnosis diagnosis =
+                Diagnosis.of(
+                        probed.nodes(),
+                        unexamined,
+                        addressesOfSilent(machines, unexamined),
+                        probed.unknown(),
+                        managerCauses,
+                        firewall);
+        return depth == Depth.WAYS && RequestVerdict.isWorthTesting(diagnosis)
+                ? requests(known, diagnosis, direct).run(probed.nodes(), firewall)
+                : diagnosis;
+    }
+
+    private RequestRounds requests(
+            List<Known> known, Diagnosis diagnosis, Predicate<Machine> direct) {
+        Map<String, Machine> machines =
+                known.stream().collect(Collectors.toMap(Known::name, Known::machine));
+        Map<String, String> addresses =
+                machines.values().stream()
+                        .filter(direct)
+                        .filter(each -> RequestPlan.isIpv4(Apis.address(each)))
+                        .collect(Collectors.toMap(Machine::name, Apis::address));
+        return new RequestRounds(
+                name ->
+                        apis.of(Objects.requireNonNull(machines.get(name)))
+                                .diagnostics()
+                                .requests(),
+                diagnosis,
+                addresses);
     }
 
     /// Another machine may answer in their place.

@@ -67,20 +67,24 @@ record PacketWay(
         if (here == null) {
             return List.of(new Hop(from, "was not examined", about(Cause.NODE_SILENT, from)));
         }
-        if (question.port().isEmpty()) {
-            return fromContainer(here);
-        }
-        List<Hop> hops = fromClient(here);
+        List<Hop> hops = question.port().isEmpty() ? fromContainer(here) : fromClient(here);
         return hops.stream().anyMatch(Hop::broken)
                 ? hops
-                : Stream.concat(deadPort().stream(), hops.stream()).toList();
+                : Stream.concat(deadPort(here).stream(), hops.stream()).toList();
     }
 
     /// Real connections may fail although every step is as it should be.
-    private Optional<Hop> deadPort() {
+    private Optional<Hop> deadPort(ServiceForwarding here) {
+        List<String> targets =
+                question.port().isEmpty()
+                        ? question.network(here).stream()
+                                .flatMap(each -> each.virtuals().stream())
+                                .map(ServiceForwarding.Virtual::address)
+                                .toList()
+                        : List.of(question.port());
         return diagnosis.deadPorts().stream()
                 .filter(each ->
-                        each.node().equals(question.from()) && each.port().equals(question.port()))
+                        each.node().equals(question.from()) && targets.contains(each.port()))
                 .findFirst()
                 .flatMap(dead ->
                         diagnosis.findings().stream()

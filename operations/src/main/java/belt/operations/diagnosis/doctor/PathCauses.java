@@ -3,7 +3,6 @@ package belt.operations.diagnosis.doctor;
 import belt.client.NetworkFacts.Address;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
-import belt.net.Cidr;
 import belt.net.probe.Purpose;
 import belt.operations.diagnosis.doctor.DropRule.Packet;
 import java.util.ArrayList;
@@ -273,15 +272,11 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
         if (!path.touches(node)) {
             return false;
         }
-        if (rule.chain() == null) {
-            Optional<Cidr> range = Cidr.find(rule.text().replaceFirst("^\\S+ (\\S+).*", "$1"));
-            return sends
-                    && Cidr.find(path.to().facts().dataPath())
-                            .filter(to -> range.isPresent() && range.get().contains(to))
-                            .isPresent();
-        }
         if (!rule.isTraced()) {
             return !rule.filtersForwarding()
+                    && (path.state() == Path.State.OPEN
+                            ? rule.mayMatch("tcp|udp", PROBE_PORT)
+                            : rule.mayMatch("udp", node.facts().port(), 51_820, 51_821))
                     && !rule.chain()
                             .name()
                             .matches(sends ? "INPUT|PREROUTING" : "OUTPUT|POSTROUTING");

@@ -33,9 +33,7 @@ record RuleRemedy(DropRule rule) {
 
     List<String> commands() {
         Chain chain = rule.chain();
-        if (chain == null) {
-            return List.of("ip route del " + rule.text());
-        }
+
         String place = ShellWords.join(List.of(chain.family(), chain.table(), chain.name()));
         String name = ShellWords.quote(chain.name());
         String iptables =
@@ -80,7 +78,7 @@ record RuleRemedy(DropRule rule) {
                                                     + each.iptables()
                                                     + " -j ACCEPT")
                                     .toList();
-            case NFT, ROUTE ->
+            case NFT ->
                     matches()
                             .map(each -> "nft insert rule " + place + " " + each.nft() + " accept")
                             .toList();

@@ -164,7 +164,8 @@ public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
                         .filter(each ->
                                 each.isTraced()
                                         ? each.dropped(probe)
-                                        : each.chain() != null && !each.filtersForwarding())
+                                        : each.mayMatch("tcp", ClusterClient.PORT)
+                                                && !each.filtersForwarding())
                         .findFirst()
                         .map(each -> each.only(probe).blamed(Cause.API_PORT_CLOSED, seen))
                         .orElse(

@@ -221,7 +221,7 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
                                         && !(disturbed
                                                 && each.dropped(packet -> packet.purpose() == null))
                                 : counted
-                                        && each.chain() != null
+                                        && each.mayMatch("tcp")
                                         && (each.filtersForwarding() || !disturbed))
                 .findFirst()
                 .map(rule -> {

@@ -13,10 +13,10 @@ import java.util.Map;
 
 /// `/belt/v1/diagnosis`: a node's part of `belt doctor`.
 public final class DiagnosisApi {
-    private static final int MAX_NUMBER = 65_000;
-    private static final int MAX_PORT = 65_535;
-    private static final int MIN_MTU = 576;
-    private static final int MAX_MTU = 65_535;
+    static final int MAX_NUMBER = 65_000;
+    static final int MAX_PORT = 65_535;
+    static final int MIN_MTU = 576;
+    static final int MAX_MTU = 65_535;
     private static final int MAX_SECONDS = 20;
     private static final int MAX_NEIGHBOURS = 64;
 
@@ -27,6 +27,7 @@ public final class DiagnosisApi {
     }
 
     public void addTo(Router router) {
+        new RequestProbeApi(diagnosis).addTo(router);
         router.on("GET", "/belt/v1/diagnosis", (exchange, _) -> facts(exchange))
                 .on("GET", "/belt/v1/diagnosis/probe", (exchange, _) -> probe(exchange))
                 .on("GET", "/belt/v1/diagnosis/ways", (exchange, _) -> ways(exchange))
@@ -73,7 +74,7 @@ public final class DiagnosisApi {
         exchange.json(200, json -> json.object(o -> o.text("Output", seen)));
     }
 
-    private static Duration window(Query query) {
+    static Duration window(Query query) {
         return Duration.ofSeconds(number(query, "seconds", 1, MAX_SECONDS));
     }
 
@@ -91,11 +92,11 @@ public final class DiagnosisApi {
         return all;
     }
 
-    private static int number(Query query, String name, int least, int most) {
+    static int number(Query query, String name, int least, int most) {
         return number(name, query.text(name), least, most);
     }
 
-    private static int number(String name, String text, int least, int most) {
+    static int number(String name, String text, int least, int most) {
         long value = text.matches("\\d{1,10}") ? Long.parseLong(text) : -1;
         if (value < least || value > most) {
             throw ApiError.badRequest(
@@ -106,7 +107,7 @@ public final class DiagnosisApi {
     }
 
     /// `peer=2@10.77.1.2`, repeated.
-    private static Map<Integer, String> peers(Query query) {
+    static Map<Integer, String> peers(Query query) {
         var peers = new LinkedHashMap<Integer, String>();
         for (String text : query.all("peer")) {
             int at = text.indexOf('@');

@@ -1,5 +1,6 @@
 package belt.http.swarm.node;
 
+import belt.core.probe.RequestProbe;
 import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
 import java.time.Duration;
@@ -54,6 +55,9 @@ public interface Diagnosis {
     /// @return the number of repairs
     int repair() throws InterruptedException;
 
+    /// Sends and answers test requests.
+    RequestProbe requests();
+
     /// Refuses everything.
     final class None implements Diagnosis {
         private static ApiError missing() {
@@ -82,6 +86,11 @@ public interface Diagnosis {
 
         @Override
         public String drops(Duration window, int port) {
+            throw missing();
+        }
+
+        @Override
+        public RequestProbe requests() {
             throw missing();
         }
 

@@ -2,6 +2,7 @@ package belt.http.swarm.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.probe.RequestProbe;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Listener;
@@ -58,6 +59,11 @@ class DiagnosisApiTest {
         @Override
         public String drops(Duration window, int port) {
             return window + " " + port;
+        }
+
+        @Override
+        public RequestProbe requests() {
+            return Diagnosis.NONE.requests();
         }
 
         @Override
