@@ -29,20 +29,11 @@ final class SendTestAlert implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        List<String> names =
-                client.resources().list(AlertReceiver.KIND).stream()
-                        .map(TypedResource::name)
-                        .toList();
-        if (names.isEmpty()) {
-            throw new BeltException.NotFound(StateProblem.NO_MATCH, "the cluster has no webhooks")
-                    .withDetail("add one with the key alerts in belt.yaml")
-                    .withRemedy("belt up");
-        }
-        return Execution.of(call, names, name -> PlannedChange.create("alert", name, "send a test"))
-                .exit(() -> {
-                    Map<String, String> errors = client.health().testAlerts();
+        return Execution.of(call, PlannedChange.create("alert", "test", "send to every webhook")).exit(() -> {
+Map<String, String> errors = client.health().testAlerts();
+if (errors.isEmpty()) { throw new BeltException.NotFound(StateProblem.NO_MATCH, "the cluster has no webhooks").withDetail("add one with the key alerts in belt.yaml").withRemedy("belt up"); }
                     call.out().list(view(), List.copyOf(errors.entrySet()));
-                    return !errors.isEmpty() && errors.values().stream().allMatch(String::isEmpty)
+                    return  errors.values().stream().allMatch(String::isEmpty)
                             ? Exit.DONE
                             : Exit.FAILED;
                 });
