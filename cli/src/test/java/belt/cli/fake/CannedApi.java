@@ -111,7 +111,7 @@ public final class CannedApi implements AutoCloseable {
 """
 {"Problems":[{"Kind":"job-failed","Subject":"report","Owner":"report","Message":"job report failed","Command":"belt why report","Since":"2026-05-04T10:00:00Z"}]}
 """);
-        
+
         answers.put(
                 "/belt/v1/container-features",
                 JsonObject.empty()
@@ -328,7 +328,10 @@ public final class CannedApi implements AutoCloseable {
             synchronized (this) {
                 changes.add(method + " " + path);
             }
-            String made = path.equals("/belt/v1/alerts/test") ? "{\"Errors\":{\"ops\":\"\"}}" :  "{\"ID\":\"s2\",\"Id\":\"n2\"}";
+            String made =
+                    path.equals("/belt/v1/alerts/test")
+                            ? "{\"Errors\":{\"ops\":\"\"}}"
+                            : "{\"ID\":\"s2\",\"Id\":\"n2\"}";
             reply(
                     exchange,
                     200,

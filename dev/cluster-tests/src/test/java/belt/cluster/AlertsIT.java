@@ -91,7 +91,7 @@ class AlertsIT extends SharedCluster {
             awaitAll(started, EXPECTED);
             allViewsAgree();
             aNewLeaderContinues();
-            assertThat(sh.ok("belt ssh m2 m3 -- cat /var/log/belt/beltd.log"))
+            assertThat(sh.ok("belt ssh 'm[2:3]' -- cat /var/log/belt/beltd.log"))
                     .contains("webhook hanging failed")
                     .doesNotContain(TOKEN);
         } finally {
@@ -123,14 +123,14 @@ class AlertsIT extends SharedCluster {
     }
 
     private void aNewLeaderContinues() throws InterruptedException {
-        sh.ok("belt ssh m3 -- rm /mnt/ballast; belt stop -y m1");
+        sh.ok("belt ssh m3 -- rm /mnt/ballast; belt machine kill -y m1");
         int before = heartbeats.get();
         sh.await("belt alert ls", ".*disk-full.*");
         sh.ssh("m2", "rm /var/lib/docker/volumes/ballast");
         awaitAll(started, List.of("manager-unreachable m1"));
         awaitAll(resolved, List.of("disk-full m2:/var/lib/docker/volumes"));
         Operator.eventually("a heartbeat of the new leader", () -> heartbeats.get() > before);
-        assertThat(started).doesNotHaveDuplicates();
+        assertThat(started).containsOnlyOnceElementsOf(EXPECTED);
     }
 
     private static void awaitAll(List<String> received, List<String> wanted)

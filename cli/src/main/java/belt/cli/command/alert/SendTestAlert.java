@@ -9,8 +9,6 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.model.TypedResource;
-import belt.model.health.AlertReceiver;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.StateProblem;
 import java.util.List;
@@ -29,11 +27,17 @@ final class SendTestAlert implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        return Execution.of(call, PlannedChange.create("alert", "test", "send to every webhook")).exit(() -> {
-Map<String, String> errors = client.health().testAlerts();
-if (errors.isEmpty()) { throw new BeltException.NotFound(StateProblem.NO_MATCH, "the cluster has no webhooks").withDetail("add one with the key alerts in belt.yaml").withRemedy("belt up"); }
+        return Execution.of(call, PlannedChange.create("alert", "test", "send to every webhook"))
+                .exit(() -> {
+                    Map<String, String> errors = client.health().testAlerts();
+                    if (errors.isEmpty()) {
+                        throw new BeltException.NotFound(
+                                        StateProblem.NO_MATCH, "the cluster has no webhooks")
+                                .withDetail("add one with the key alerts in belt.yaml")
+                                .withRemedy("belt up");
+                    }
                     call.out().list(view(), List.copyOf(errors.entrySet()));
-                    return  errors.values().stream().allMatch(String::isEmpty)
+                    return errors.values().stream().allMatch(String::isEmpty)
                             ? Exit.DONE
                             : Exit.FAILED;
                 });

@@ -1,6 +1,8 @@
 package belt.control.health;
 
+import belt.core.ShellWords;
 import belt.model.Cluster;
+import belt.model.OperatorCertificate;
 import belt.model.health.NodeWarning;
 import belt.model.health.ProblemKind;
 import belt.model.state.AcmeOrder;
@@ -37,24 +39,23 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                     expiring("cluster CA", "", "the cluster CA", root, now)
                             .withCommand("belt swarm ca --rotate"));
         }
-        cluster.operatorExpiries()
-                .forEach(operator -> {
-                    String name = operator.name();
-                    Instant expiry = operator.expires();
-                    if (isNear(expiry)) {
-                        found.accept(
-                                expiring(
-                                                "operator " + name,
-                                                "",
-                                                "the certificate of operator " + name,
-                                                expiry,
-                                                now)
-                                        .withCommand(
-                                                operator.isMonitor()
-                                                        ? "belt monitor up NODE"
-                                                        : "belt operator renew " + name));
-                    }
-                });
+        for (OperatorCertificate operator : cluster.operatorExpiries()) {
+            if (isNear(operator.expires())) {
+                String subject = "operator " + operator.name();
+                found.accept(
+                        expiring(
+                                        subject,
+                                        "",
+                                        "the certificate of " + subject,
+                                        operator.expires(),
+                                        now)
+                                .withCommand(
+                                        operator.isMonitor()
+                                                ? "belt monitor up NODE"
+                                                : "belt operator renew "
+                                                        + ShellWords.quote(operator.name())));
+            }
+        }
     }
 
     /// @param hosts the hosts with an HTTPS route, each with the name of a service that it leads to
