@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
-import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
 import belt.model.RestartCondition;
@@ -174,9 +173,9 @@ class HealthMonitorTest {
     void aRouteWithoutProxyOrBackend() {
         ServiceId web = routed(false);
         world.pass(5);
-        cluster.availability(world.worker, Availability.DRAIN);
+        cluster.down(world.worker);
         world.expect(30, "started route-no-proxy a.test/");
-        cluster.availability(world.worker, Availability.ACTIVE);
+        cluster.up(world.worker);
         cluster.scale(web, 0);
         world.expect(90, "resolved route-no-proxy a.test/", "started route-no-backend a.test/");
     }
