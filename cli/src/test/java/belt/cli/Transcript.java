@@ -158,7 +158,7 @@ final class Transcript {
         int exit = Belt.run(words.subList(1, words.size()), io(out, err), tree);
         typed = "";
         String where = script.getFileName() + ":" + number + ": " + line;
-        match(where + "\nstdout", out, expected, '>');
+        match(where + "\n" + err.toString(StandardCharsets.UTF_8) + "stdout", out, expected, '>');
         match(where + "\nstderr", err, expected, '!');
         int wanted =
                 expected.stream()

@@ -73,6 +73,30 @@ public final class ClusterSettingsClient {
                 Secret.of(cluster.text("JoinTokens", "Manager")));
     }
 
+    /// Replaces both join tokens.
+    public void rotateTokens() {
+        update("&rotateWorkerToken=true&rotateManagerToken=true", UnaryOperator.identity());
+    }
+
+    /// Encrypts all secrets and configs with a new key.
+    public void rotateDataKey() {
+        api.requireSupport(() -> api.post("/belt/v1/keys/secrets"));
+    }
+
+    /// Gives this manager another key for its log.
+    ///
+    /// @param active whether it encrypts from now on; every manager must have the key by then
+    /// @return false if the log is not encrypted
+    public boolean addLogKey(Secret key, boolean active) {
+        JsonObject body = JsonObject.empty().put(key.reveal(), "Key").put(active, "Active");
+        try {
+            return JsonObject.parse(api.requireSupport(() -> api.post("/belt/v1/keys/log", body)))
+                    .flag("Encrypted");
+        } catch (IOException e) {
+            throw api.notUnderstood(e);
+        }
+    }
+
     /// Begins to replace the cluster's CA; if that is in progress, it begins anew.
     ///
     /// @param ca {@link SigningCa#NONE} to let the cluster generate one
@@ -97,10 +121,14 @@ public final class ClusterSettingsClient {
     }
 
     private void update(UnaryOperator<JsonObject> change) {
+        update("", change);
+    }
+
+    private void update(String parameters, UnaryOperator<JsonObject> change) {
         retried(() -> {
             JsonObject seen = api.getObject("/swarm");
             return api.post(
-                    "/swarm/update?version=" + seen.number("Version", "Index"),
+                    "/swarm/update?version=" + seen.number("Version", "Index") + parameters,
                     change.apply(seen.object("Spec")));
         });
     }

@@ -145,6 +145,11 @@ public record NodeSummary(
         return knowsVolumes();
     }
 
+    /// Whether the node supports key rotation, which came in the same release as volume identities.
+    public boolean knowsKeyRotation() {
+        return knowsVolumes();
+    }
+
     /// This manager, known to be unreachable although the leader has not noticed yet.
     public NodeSummary asUnreachable() {
         return new NodeSummary(

@@ -45,6 +45,9 @@ public record NodeDescription(
     /// The node supports an encrypted log as a manager.
     public static final String RAFT_KEY = "raft-key";
 
+    /// As a manager, the node supports key rings for the log and for secrets.
+    public static final String KEY_ROTATION = "key-rotation";
+
     /// The node supports encrypted networks: as a manager it passes on keys, as a worker it sends nothing in the clear.
     public static final String ENCRYPTION = "encryption";
 
@@ -267,6 +270,10 @@ public record NodeDescription(
     /// Whether its beltd supports an encrypted log.
     public boolean knowsRaftKey() {
         return features.contains(RAFT_KEY);
+    }
+
+    public boolean knowsKeyRotation() {
+        return features.contains(KEY_ROTATION);
     }
 
     /// Whether its beltd supports encrypted networks.

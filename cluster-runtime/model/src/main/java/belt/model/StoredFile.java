@@ -31,4 +31,8 @@ public record StoredFile(
     public StoredFile withLabels(Map<String, String> other) {
         return new StoredFile(kind, id, meta, name, other, template, sealed);
     }
+
+    public StoredFile withSealed(Bytes other) {
+        return new StoredFile(kind, id, meta, name, labels, template, other);
+    }
 }

@@ -201,4 +201,11 @@ public sealed interface Action {
 
     /// Omits the content, because a whole mirror does not fit in one log entry.
     record MigratedSecret(String id, long version, String kind, String name, Bytes payload) {}
+
+    /// Replaces the ciphertext of a file with one of the same content. The file keeps its version, and watchers are not notified.
+    record ResealFile(String id, long expectedVersion, Bytes sealed) implements Action {}
+
+    /// The same for a resource.
+    record ResealResource(String kind, String name, long expectedVersion, Bytes sealed)
+            implements Action {}
 }

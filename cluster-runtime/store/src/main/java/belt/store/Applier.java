@@ -120,6 +120,10 @@ final class Applier {
                                             .filter(id -> !id.isEmpty())
                                             .flatMap(files::inUse));
             case Action.MigrateSecrets(var secrets) -> files.changedSince(secrets);
+            case Action.ResealFile(var id, var expected, _) ->
+                    versions("file " + id, tables.file(id).map(StoredFile::meta), expected);
+            case Action.ResealResource(var kind, var name, var expected, _) ->
+                    resourceVersions(kind, name, expected);
             case Action.SetNodeRole _,
                     Action.DescribeNode _,
                     Action.SetNodeDown _,
@@ -231,6 +235,10 @@ final class Applier {
             case Action.RemoveResource(var kind, var name, _) ->
                     tables.resources().remove(kind, name, changes);
             case Action.MigrateSecrets(var secrets) -> secrets.forEach(files::migrate);
+            case Action.ResealFile(var id, _, var sealed) ->
+                    tables.file(id).ifPresent(file -> tables.put(file.withSealed(sealed)));
+            case Action.ResealResource(var kind, var name, _, var sealed) ->
+                    tables.resources().reseal(kind, name, sealed);
             case Action.RequireFiles _, Action.RequireNetworks _ -> {}
         }
     }

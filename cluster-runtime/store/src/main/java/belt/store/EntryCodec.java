@@ -86,7 +86,12 @@ public final class EntryCodec {
                     !cluster.hasOtherSigner() && cluster.lock() == null
                             ? WITHOUT_FILES
                             : WITHOUT_OPERATORS;
-            case Action.PutResource _, Action.RemoveResource _, Action.MigrateSecrets _ -> FORMAT;
+            case Action.PutResource _,
+                    Action.RemoveResource _,
+                    Action.MigrateSecrets _,
+                    Action.ResealFile _,
+                    Action.ResealResource _ ->
+                    FORMAT;
             case Action.PutClaim(var claim, _) when claim.identity() != null -> FORMAT;
             case Action.ClaimVolume _, Action.PutClaim _, Action.RemoveClaim _ -> WITHOUT_RESOURCES;
             case Action.RecordChange _ -> WITHOUT_CLAIMS;

@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.core.Bytes;
 import belt.model.LocalVolume;
 import belt.model.Meta;
 import belt.model.NodeId;
@@ -57,6 +58,10 @@ final class StoredResources {
                 resource.withMeta((before == null ? Meta.NEW : before.meta()).next(version, at));
         load(after);
         changes.add(new Change.OfResource(before, after));
+    }
+
+    void reseal(String kind, String name, Bytes sealed) {
+        find(kind, name).ifPresent(stored -> load(stored.withSecret(stored.secretId(), sealed)));
     }
 
     void remove(String kind, String name, List<Change> changes) {

@@ -398,6 +398,11 @@ final class Tables implements View {
     }
 
     @Override
+    public List<StoredResource> sealedResources() {
+        return resources.all().stream().filter(each -> each.sealed().length() > 0).toList();
+    }
+
+    @Override
     public boolean usesResources() {
         return !resources.isEmpty()
                 || claims.values().stream().anyMatch(claim -> claim.identity() != null);

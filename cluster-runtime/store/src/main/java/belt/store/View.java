@@ -21,6 +21,7 @@ import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,9 @@ public interface View {
 
     /// Sorted by name.
     Collection<StoredResource> resources(ResourceType<?> kind);
+
+    /// The resources of all kinds that have secret content.
+    List<StoredResource> sealedResources();
 
     Optional<StoredResource> resource(ResourceType<?> kind, String name);
 

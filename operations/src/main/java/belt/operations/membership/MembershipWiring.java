@@ -1,5 +1,6 @@
 package belt.operations.membership;
 
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -37,6 +38,14 @@ import belt.operations.membership.rolling.RecoveryWaiter;
 import belt.operations.membership.rolling.RollingNodeUpdate;
 import belt.operations.membership.rolling.RollingOperation;
 import belt.operations.membership.rolling.StageProgress;
+import belt.operations.membership.rotation.KeyRollout;
+import belt.operations.membership.rotation.KeyRotation;
+import belt.operations.membership.rotation.ManagerKeyRotation;
+import belt.operations.membership.rotation.OperatorCaRotation;
+import belt.operations.membership.rotation.OperatorReissue;
+import belt.operations.membership.rotation.RotationChecks;
+import belt.operations.membership.rotation.RotationProgress;
+import belt.operations.membership.rotation.SshKeyRotation;
 import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.membership.upgrade.ManagerUpgrade;
@@ -49,6 +58,7 @@ import belt.operations.membership.upgrade.UpgradeRun;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import java.util.List;
 import java.util.Set;
@@ -296,6 +306,72 @@ public final class MembershipWiring {
                         access.ssh(),
                         context.limits().parallel(),
                         progress));
+    }
+
+    public KeyRotation keyRotation(Exclusive lock) {
+        ClusterState cluster = context.cluster();
+        return new KeyRotation(
+                rotationProgress(),
+                new RotationChecks(
+                        cluster, workspace.keys(), access.apis(), openCreates(), context.out()),
+                keyRotator(lock),
+                lock,
+                context.out());
+    }
+
+    private KeyRotation.Rotator keyRotator(Exclusive lock) {
+        ClusterState cluster = context.cluster();
+        var rollout =
+                new KeyRollout(
+                        cluster,
+                        access.ssh(),
+                        access.apis(),
+                        access.polling(),
+                        context.limits(),
+                        context.interrupts());
+        var managers =
+                new ManagerKeyRotation(
+                        access.apis(), access.caRotation(), access.polling(), context.out());
+        var ssh =
+                new SshKeyRotation(
+                        cluster, rollout, access.ssh(), workspace.providers(), context.out());
+        var ca =
+                new OperatorCaRotation(
+                        cluster,
+                        workspace.keys(),
+                        rollout,
+                        access.apis(),
+                        context.environment().clock(),
+                        context.out());
+        return kind -> {
+            switch (kind) {
+                case LOG -> managers.rotateLogKey();
+                case SSH -> ssh.rotate();
+                case OPERATOR_CA -> ca.rotate();
+                case OPERATORS -> operatorReissue().run(lock);
+                case NODE_CA -> managers.rotateNodeCa();
+                case JOIN_TOKENS -> managers.rotateJoinTokens();
+                case SECRETS -> managers.rotateDataKey();
+                case HTTPS -> managers.rotateHttpsKeys(rotationProgress().id());
+            }
+        };
+    }
+
+    public RotationProgress rotationProgress() {
+        return new RotationProgress(context.cluster(), context.environment().clock());
+    }
+
+    private OperatorReissue operatorReissue() throws InterruptedException {
+        var applications = new ApplicationsWiring(context);
+        ClusterClient manager = access.apis().manager().client();
+        return new OperatorReissue(
+                context.cluster(),
+                manager,
+                access.operators(),
+                applications.monitor(manager),
+                applications.stackRun(),
+                context.environment().clock(),
+                context.out());
     }
 
     public OpenCreates openCreates() {

@@ -155,6 +155,11 @@ public interface MachineProvider extends AutoCloseable {
     /// @throws BeltException.Refused `provider.still-has-machines` if machines are left
     void forgetCluster() throws InterruptedException;
 
+    /// Removes a replaced SSH key from the account, if belt uploaded it for this cluster. Idempotent.
+    ///
+    /// @param publicKey one line in authorized_keys form
+    default void removeSshKey(String publicKey) throws InterruptedException {}
+
     /// Labels that this provider gives each new machine by itself, and that its node must have.
     default Map<String, String> nodeLabels() {
         return Map.of();

@@ -16,6 +16,7 @@ public final class ClusterCommands implements Catalog {
                 "cluster config",
                 "cluster update",
                 "cluster autoscale",
+                "cluster rotate-keys",
                 "cluster backup",
                 "cluster restore",
                 "cluster resume",
@@ -31,6 +32,7 @@ public final class ClusterCommands implements Catalog {
             case "cluster config" -> new ClusterConfigCommand();
             case "cluster update" -> new ClusterUpdate();
             case "cluster autoscale" -> new Autoscale();
+            case "cluster rotate-keys" -> new RotateKeys();
             case "cluster backup" -> new BackupCommand();
             case "cluster restore" -> new RestoreCommand();
             case "cluster resume" -> new ClusterResume();

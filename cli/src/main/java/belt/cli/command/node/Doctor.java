@@ -15,6 +15,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -53,6 +54,10 @@ final class Doctor implements Command {
                 .certificates()
                 .warnings(machines)
                 .forEach(call.out()::warn);
+        new MembershipWiring(clusterContext)
+                .rotationProgress()
+                .findWarning()
+                .ifPresent(call.out()::warn);
         Apis apis = new AccessWiring(clusterContext).watchingApis();
         var examination = new DiagnosisWiring(clusterContext).examination(apis);
         Diagnosis diagnosis = withTrial(call, apis, examination.runInTurn(machines));

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,10 +56,10 @@ public final class CaServer {
             Proposer proposer,
             ManagerDirectory managers,
             Predicate<NodeId> votes,
-            Secret logKey,
+            Supplier<Secret> logKey,
             CaLoader cas) {
         this.votes = votes;
-        this.logKey = role -> role == Role.MANAGER ? logKey : Secret.of("");
+        this.logKey = role -> role == Role.MANAGER ? logKey.get() : Secret.of("");
         this.store = store;
         this.proposer = proposer;
         this.managers = managers;

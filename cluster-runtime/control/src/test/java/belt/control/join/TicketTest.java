@@ -57,7 +57,7 @@ class TicketTest {
                     log,
                     new ManagerDirectory(store, Optional::empty),
                     _ -> false,
-                    Secret.of("log key"),
+                    () -> Secret.of("log key"),
                     new CaLoader(new CurrentIdentity(), clock));
     private final TicketOps tickets = new TicketOps(log);
     private final NodeOps nodes = new NodeOps(store, log, new NoManagers());

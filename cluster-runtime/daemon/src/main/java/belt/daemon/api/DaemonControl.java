@@ -3,6 +3,7 @@ package belt.daemon.api;
 import belt.control.allocator.PortAllocator;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
+import belt.control.ops.DataKeyOps;
 import belt.control.ops.FileOps;
 import belt.control.ops.MirrorOps;
 import belt.control.ops.MoveOps;
@@ -63,6 +64,7 @@ public final class DaemonControl implements ClusterControl {
     private final ServiceOps services;
     private final NodeOps nodes;
     private final ClusterOps cluster;
+    private final DataKeyOps dataKeys;
     private final TicketOps tickets;
     private final ClaimOps claims;
     private final OperatorOps operators;
@@ -78,6 +80,7 @@ public final class DaemonControl implements ClusterControl {
                 new ServiceOps(role.store(), role.raft(), PortAllocator::choose, role.clock());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
+        this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
@@ -154,6 +157,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void endTrial() {
         cluster.endTrial();
+    }
+
+    @Override
+    public void rotateDataKey() {
+        dataKeys.rotate();
     }
 
     @Override

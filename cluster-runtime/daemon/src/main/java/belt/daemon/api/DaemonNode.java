@@ -221,6 +221,11 @@ public final class DaemonNode implements LocalNode {
     }
 
     @Override
+    public boolean addLogKey(Secret key, boolean active) throws InterruptedException {
+        return node.addLogKey(key, active);
+    }
+
+    @Override
     public void leave(boolean force) throws InterruptedException {
         node.leave();
     }

@@ -29,6 +29,7 @@ import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.MemberCheck;
 import belt.raft.StartMode;
+import belt.spec.ApiError;
 import belt.store.Action;
 import belt.store.Store;
 import belt.transport.EventLoops;
@@ -259,6 +260,38 @@ public final class ClusterNode implements AutoCloseable {
                 key == null
                         ? "this manager's keys are not locked any more"
                         : "this manager's keys are locked: it needs the unlock key after a restart");
+    }
+
+    /// See {@link LocalNode#addLogKey}.
+    public boolean addLogKey(Secret text, boolean active) throws InterruptedException {
+        DataKey key =
+                DataKey.parse(text)
+                        .orElseThrow(
+                                () -> ApiError.badRequest("the key must be 32 bytes in Base64"));
+        lock.lockInterruptibly();
+        try {
+            ManagerRole role =
+                    manager()
+                            .orElseThrow(() ->
+                                    new BeltException.Unreachable(
+                                            DaemonProblem.NOT_MANAGER,
+                                            "this node is not a running manager"));
+            if (folder.managerKeys().logKey() == null) {
+                return false;
+            }
+            // The key must be on disk before it encrypts anything.
+            folder.changeManagerKeys(keys -> keys.withLogKey(key, false));
+            folder.save(identity.get());
+            if (active) {
+                folder.changeManagerKeys(keys -> keys.withLogKey(key, true));
+                folder.save(identity.get());
+                role.raft().takeSnapshot(OWN_LOG);
+                LOG.info("log encryption key rotated");
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Receives the key of the managers' log with a manager's certificate.

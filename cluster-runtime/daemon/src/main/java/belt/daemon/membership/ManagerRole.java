@@ -15,7 +15,6 @@ import belt.model.ClusterId;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
 import belt.pki.Member;
-import belt.pki.storage.DataKey;
 import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentIdentity;
@@ -34,7 +33,6 @@ import belt.transport.StreamServer;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -88,7 +86,7 @@ public final class ManagerRole implements AutoCloseable {
     private ManagerRole(
             DaemonConfig config,
             CurrentIdentity identity,
-            @Nullable DataKey logKey,
+            @Nullable DiskCipher logKey,
             StartMode mode,
             EventLoops loops,
             Owner owner,
@@ -115,7 +113,7 @@ public final class ManagerRole implements AutoCloseable {
                         clock);
         this.directory = new ManagerDirectory(store, raft::leader);
         RaftNode group = raft;
-        Secret logKeyText = logKey == null ? Secret.of("") : logKey.text();
+        Supplier<Secret> logKeyText = () -> logKey == null ? Secret.of("") : logKey.key().text();
         this.cas = new CaLoader(identity, clock);
         this.caServer =
                 new CaServer(store, raft, directory, id -> votes(group, id), logKeyText, cas);
@@ -146,7 +144,7 @@ public final class ManagerRole implements AutoCloseable {
     public static ManagerRole start(
             DaemonConfig config,
             CurrentIdentity identity,
-            @Nullable DataKey logKey,
+            @Nullable DiskCipher logKey,
             StartMode mode,
             EventLoops loops,
             Owner owner,
@@ -162,7 +160,7 @@ public final class ManagerRole implements AutoCloseable {
     public static RaftSettings settings(
             DaemonConfig config,
             CurrentIdentity identity,
-            @Nullable DataKey logKey,
+            @Nullable DiskCipher logKey,
             UnaryOperator<String> reach,
             Owner owner,
             InstantSource clock) {
@@ -187,7 +185,7 @@ public final class ManagerRole implements AutoCloseable {
         return RaftSettings.of(member, folder(config), tls)
                 .withElections(config.timers().elections())
                 .withPauses(config.timers().raftPauses())
-                .withCipher(logKey == null ? null : new DiskCipher(logKey, new SecureRandom()));
+                .withCipher(logKey);
     }
 
     public static Path folder(DaemonConfig config) {

@@ -93,7 +93,7 @@ public final class NodeRoles implements AutoCloseable {
                 ManagerRole.start(
                         config.get(),
                         identity,
-                        logKey.get().orElse(null),
+                        DiskCipher.of(logKey),
                         mode,
                         loops,
                         owner,
@@ -162,7 +162,7 @@ public final class NodeRoles implements AutoCloseable {
         return ManagerRole.settings(
                 config.get(),
                 identity,
-                logKey.get().orElse(null),
+                DiskCipher.of(logKey),
                 UnaryOperator.identity(),
                 owner,
                 clock);

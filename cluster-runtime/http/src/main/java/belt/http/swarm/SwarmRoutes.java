@@ -5,6 +5,7 @@ import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.Router;
 import belt.http.swarm.cluster.BackupApi;
+import belt.http.swarm.cluster.KeysApi;
 import belt.http.swarm.cluster.MirrorApi;
 import belt.http.swarm.cluster.NodesApi;
 import belt.http.swarm.cluster.OperatorsApi;
@@ -123,6 +124,7 @@ public final class SwarmRoutes {
         new MetricsApi(local, own).addTo(router);
         new OverviewApi(gate, local, trend).addTo(router);
         new BackupApi(gate, local).addTo(router);
+        new KeysApi(gate, local).addTo(router);
         new BeltNodeApi(local, logs, own.beltVersion()).addTo(router);
         new DiagnosisApi(local.diagnosis()).addTo(router);
         for (FileKind kind : FileKind.values()) {

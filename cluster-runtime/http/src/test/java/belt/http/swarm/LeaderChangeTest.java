@@ -73,6 +73,11 @@ class LeaderChangeTest {
         }
 
         @Override
+        public boolean addLogKey(Secret key, boolean active) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void unlock(Secret key) {
             throw new AssertionError("not asked for");
         }

@@ -209,6 +209,11 @@ public final class StoredCluster implements LocalNode {
     }
 
     @Override
+    public boolean addLogKey(Secret key, boolean active) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void unlock(Secret key) {
         throw noChanges();
     }

@@ -10,13 +10,20 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /// The key with which the managers encrypt the content of secrets and configs before it goes into the log: AES-256 in
 /// GCM, with a random nonce of 12 bytes in front of each ciphertext.
+///
+/// After a rotation it is a key ring: the first key encrypts, and all keys decrypt.
 public final class DataKey {
+    private static final String SEPARATOR = ",";
     private static final String CIPHER = "AES/GCM/NoPadding";
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
@@ -27,11 +34,14 @@ public final class DataKey {
             Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 12);
 
     private final Secret text;
-    private final SecretKeySpec key;
+    private final List<SecretKeySpec> keys;
 
     private DataKey(Secret text) {
         this.text = text;
-        this.key = new SecretKeySpec(Base64.getDecoder().decode(text.reveal()), "AES");
+        this.keys =
+                encoded()
+                        .map(key -> new SecretKeySpec(Base64.getDecoder().decode(key), "AES"))
+                        .toList();
     }
 
     /// A new key.
@@ -44,6 +54,34 @@ public final class DataKey {
     /// Reads a key that {@link #text()} wrote.
     public static DataKey of(Secret text) {
         return new DataKey(text);
+    }
+
+    /// Reads a single key from a client.
+    ///
+    /// @return empty unless the text is 256 bits in Base64
+    public static Optional<DataKey> parse(Secret text) {
+        return text.reveal().matches("[A-Za-z0-9+/]{43}=")
+                ? Optional.of(of(text))
+                : Optional.empty();
+    }
+
+    /// A ring that encrypts like this one and also decrypts with the other's keys.
+    public DataKey withFallback(DataKey other) {
+        return of(
+                Secret.of(
+                        Stream.concat(encoded(), other.encoded())
+                                .distinct()
+                                .collect(Collectors.joining(SEPARATOR))));
+    }
+
+    /// Whether this ring can decrypt what the other one encrypts.
+    boolean decrypts(DataKey other) {
+        return keys.contains(other.keys.getFirst());
+    }
+
+    /// The keys in Base64, the encrypting one first.
+    Stream<String> encoded() {
+        return Stream.of(text.reveal().split(SEPARATOR, -1));
     }
 
     /// The key as the cluster stores it, in base 64.
@@ -66,7 +104,8 @@ public final class DataKey {
         byte[] sealed = new byte[NONCE_BYTES + plain.length + TAG_BITS / 8];
         System.arraycopy(nonce, 0, sealed, 0, NONCE_BYTES);
         try {
-            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner, plain.length);
+            Cipher cipher =
+                    cipher(keys.getFirst(), Cipher.ENCRYPT_MODE, nonce, owner, plain.length);
             cipher.doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("content of " + owner + " cannot be encrypted", e);
@@ -83,18 +122,23 @@ public final class DataKey {
 
     /// The same without copies.
     public byte[] open(byte[] all, String owner) {
-        try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, all, owner, all.length);
-            return cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new BeltException.OperationFailed(
-                    PkiProblem.CONTENT_UNREADABLE,
-                    "the content of " + owner + " cannot be decrypted",
-                    e);
+        for (int i = 0; ; i++) {
+            try {
+                Cipher cipher = cipher(keys.get(i), Cipher.DECRYPT_MODE, all, owner, all.length);
+                return cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
+            } catch (GeneralSecurityException | IllegalArgumentException e) {
+                if (i == keys.size() - 1) {
+                    throw new BeltException.OperationFailed(
+                            PkiProblem.CONTENT_UNREADABLE,
+                            "the content of " + owner + " cannot be decrypted",
+                            e);
+                }
+            }
         }
     }
 
-    private Cipher cipher(int mode, byte[] nonce, String owner, int length)
+    private static Cipher cipher(
+            SecretKeySpec key, int mode, byte[] nonce, String owner, int length)
             throws GeneralSecurityException {
         Provider fast =
                 length <= MAX_NATIVE_BYTES ? CryptoProvider.findNative().orElse(null) : null;

@@ -4,6 +4,7 @@ import belt.core.Secret;
 import belt.pki.Pem;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What a manager keeps beside its identity, in the same file.
@@ -19,8 +20,18 @@ public record ManagerKeys(
     private static final String LOCKED = "BELT LOCKED KEYS";
     private static final String NUMBER = "BELT LOCK NUMBER";
 
-    public ManagerKeys withLogKey(DataKey other) {
-        return new ManagerKeys(other, unlockKey, lockNumber);
+    /// Adds the leader's keys. The current key keeps encrypting if the leader can decrypt with it.
+    public ManagerKeys withLogKey(DataKey leaders) {
+        return withLogKey(leaders, logKey == null || !leaders.decrypts(logKey));
+    }
+
+    /// Adds a key. None is ever dropped, because older entries may need it.
+    ///
+    /// @param active whether it encrypts from now on
+    public ManagerKeys withLogKey(DataKey key, boolean active) {
+        DataKey known = logKey == null ? key : logKey;
+        return new ManagerKeys(
+                active ? key.withFallback(known) : known.withFallback(key), unlockKey, lockNumber);
     }
 
     /// @param other null to keep the keys readable
@@ -43,10 +54,11 @@ public record ManagerKeys(
         var logKeys = Pem.blocks(keys.reveal(), LOG_KEY);
         var numbers = Pem.blocks(file, NUMBER);
         return new ManagerKeys(
-                logKeys.isEmpty()
-                        ? null
-                        : DataKey.of(
-                                Secret.of(Base64.getEncoder().encodeToString(logKeys.getFirst()))),
+                logKeys.stream()
+                        .map(each ->
+                                DataKey.of(Secret.of(Base64.getEncoder().encodeToString(each))))
+                        .reduce(DataKey::withFallback)
+                        .orElse(null),
                 key,
                 numbers.isEmpty()
                         ? 0
@@ -63,7 +75,9 @@ public record ManagerKeys(
         String logPem =
                 log == null
                         ? ""
-                        : Pem.block(LOG_KEY, Base64.getDecoder().decode(log.text().reveal()));
+                        : log.encoded()
+                                .map(key -> Pem.block(LOG_KEY, Base64.getDecoder().decode(key)))
+                                .collect(Collectors.joining());
         var keys = Secret.of(nodeKey.reveal() + logPem);
         String number =
                 lockNumber == 0

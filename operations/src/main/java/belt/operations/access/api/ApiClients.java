@@ -111,6 +111,17 @@ public final class ApiClients {
                 .orElseGet(() -> new ApiRoutes.Place(Apis.address(machine), port()));
     }
 
+    ClusterClient probe(Machine machine, Credentials credentials) {
+        ApiRoutes.Place place = place(machine);
+        return ClusterClient.of(
+                credentials,
+                place.host(),
+                place.port(),
+                direct -> open(machine, direct),
+                briefPatience(machine),
+                ChangePolicy.READ_ONLY);
+    }
+
     boolean knock(Machine machine) {
         if (machine.addresses().isEmpty() || StoppedMachines.isRecorded(machine)) {
             return false;

@@ -8,6 +8,7 @@ import belt.core.Sha256;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.cluster.TranslatedServers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -50,9 +51,14 @@ final class Entries {
                     AdminKeys.KEYS,
                     AdminKeys.GIVEN);
 
-    /// The keys that are never replaced in a folder.
+    /// The keys that the mirror never replaces in a folder, and the list of their predecessors.
     static final List<String> CLUSTER_KEYS =
-            List.of(LentKeys.CA, LentKeys.SSH_KEY, LentKeys.SSH_PUBLIC_KEY, LentKeys.CA_KEY);
+            List.of(
+                    LentKeys.CA,
+                    LentKeys.SSH_KEY,
+                    LentKeys.SSH_PUBLIC_KEY,
+                    LentKeys.CA_KEY,
+                    RetiredKeys.FILE);
 
     /// The folders whose files are mirrored.
     static final List<String> FOLDERS =

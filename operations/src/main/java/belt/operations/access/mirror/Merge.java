@@ -1,5 +1,6 @@
 package belt.operations.access.mirror;
 
+import belt.operations.workspace.cluster.RetiredKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,13 @@ record Merge(Map<String, String> entries, List<String> displaced) {
         var keys = new TreeSet<>(own.keySet());
         keys.addAll(theirs.keySet());
         keys.removeIf(fetched.negate());
+        RetiredKeys retired = RetiredKeys.parse(own.getOrDefault(RetiredKeys.FILE, ""));
         for (String key : keys) {
             String value = choose(agreed, key, own.get(key), theirs.get(key));
-            if (value == null) {
+            if (value == null
+                    || !own.containsKey(key)
+                            && Entries.CLUSTER_KEYS.contains(key)
+                            && retired.contains(value)) {
                 merged.remove(key);
             } else {
                 merged.put(key, value);
@@ -59,6 +64,9 @@ record Merge(Map<String, String> entries, List<String> displaced) {
 
     private static @Nullable String choose(
             Agreed agreed, String key, @Nullable String own, @Nullable String theirs) {
+        if (key.equals(RetiredKeys.FILE) && own != null && theirs != null) {
+            return RetiredKeys.parse(own + "\n" + theirs).text();
+        }
         if (Entries.CLUSTER_KEYS.contains(key)) {
             return own == null ? theirs : own;
         }

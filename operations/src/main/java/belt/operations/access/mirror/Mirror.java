@@ -3,6 +3,8 @@ package belt.operations.access.mirror;
 import belt.client.mirror.MirrorParts;
 import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import java.time.InstantSource;
@@ -157,13 +159,7 @@ final class Mirror {
         Agreed agreed = Agreed.of(cluster);
         Map<String, String> own = folder.read();
         Map<String, String> digests = Agreed.digestsOf(own);
-        // machines let in the SSH key that the mirror got first, and no key is ever taken out
-        for (String key : Entries.CLUSTER_KEYS) {
-            if (agreed.digests().containsKey(key)
-                    && !(own.containsKey(key) && key.startsWith("pki/"))) {
-                digests.put(key, agreed.digest(key));
-            }
-        }
+        keepMirroredKeys(agreed, own, digests);
         var sent = new HashMap<String, List<String>>();
         Stream.concat(digests.keySet().stream(), agreed.digests().keySet().stream())
                 .filter(key ->
@@ -183,6 +179,24 @@ final class Mirror {
         var mark = new Agreed.Mark(agreed.mark().epoch(), revision, managers);
         if (!mark.equals(agreed.mark())) {
             new Agreed(mark, digests, Map.of()).save(cluster);
+        }
+    }
+
+    /// No key is ever removed from the mirror, and no retired key is sent. Machines accept the SSH key that the mirror received first,
+    /// so only a rotation replaces that one.
+    private static void keepMirroredKeys(
+            Agreed agreed, Map<String, String> own, Map<String, String> digests) {
+        RetiredKeys retired = RetiredKeys.parse(own.getOrDefault(RetiredKeys.FILE, ""));
+        for (String key : Entries.CLUSTER_KEYS) {
+            String content = own.get(key);
+            String mirrored = agreed.digest(key);
+            boolean replaceable =
+                    mirrored.isEmpty()
+                            || !key.startsWith(LentKeys.SSH_KEY)
+                            || retired.containsDigest(mirrored);
+            if (content == null || retired.contains(content) || !replaceable) {
+                digests.compute(key, (_, _) -> mirrored.isEmpty() ? null : mirrored);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.NaturalOrder;
 import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// All that is mirrored of a cluster's folder at one moment, from which a folder can be made anew.
 public final class MirroredFolder {
@@ -111,14 +113,20 @@ public final class MirroredFolder {
         return name;
     }
 
-    /// Whether a folder trusts the same operator CA, which a new cluster with the same name does not.
+    /// Whether a folder trusts the same operator CA or its successor, which a new cluster with the same name does not.
     public boolean hasCaOf(ClusterState folder) {
         String ca = entries.getOrDefault(LentKeys.CA, "").strip();
-        return folder.read(LentKeys.CA)
-                .or(() -> folder.read("certs/ca.pem"))
-                .map(String::strip)
-                .filter(ca::equals)
-                .isPresent();
+        return findFile(LentKeys.CA).filter(RetiredKeys.of(folder)::contains).isPresent()
+                || folder.read(LentKeys.CA)
+                        .or(() -> folder.read("certs/ca.pem"))
+                        .map(String::strip)
+                        .filter(ca::equals)
+                        .isPresent();
+    }
+
+    /// The content of a file that is mirrored as a whole.
+    public Optional<String> findFile(String file) {
+        return Optional.ofNullable(entries.get(file));
     }
 
     /// The names of its machines.

@@ -74,11 +74,11 @@ public record Revocation(
         for (OperatorSummary admin : admins) {
             Instant received = admin.keysReceived();
             if (received != null) {
-                return "%s received the cluster's keys on %s; a copy works until they are rotated"
+                return "%s received the cluster's keys on %s; a copy works until you run belt cluster rotate-keys"
                         .formatted(admin.name(), LocalDate.ofInstant(received, ZoneOffset.UTC));
             }
         }
         return name
-                + " had root access to the managers; a copy of the cluster's keys works until they are rotated";
+                + " had root access to the managers; a copy of the cluster's keys works until you run belt cluster rotate-keys";
     }
 }

@@ -1,6 +1,7 @@
 package belt.operations.access.ssh;
 
 import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.StagedKeys;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
@@ -41,6 +42,14 @@ public final class SshCredentials {
         var identities = new ArrayList<SshIdentity>();
         if (Files.exists(cluster.sshKey())) {
             identities.add(new SshIdentity.KeyFile(cluster.sshKey(), null));
+        }
+        StagedKeys staged = StagedKeys.ssh(cluster);
+        if (staged.isActivated()) {
+            staged.previous()
+                    .forEach(pair ->
+                            identities.add(
+                                    new SshIdentity.InMemory(
+                                            "the previous cluster key", pair.privateText())));
         }
         if (cluster.isPersonal() && !new AdminKeys(cluster).ownOpens(machines)) {
             lentKeys.find(LentKeys.SSH_KEY)

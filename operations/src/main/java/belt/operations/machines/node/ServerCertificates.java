@@ -63,11 +63,13 @@ public final class ServerCertificates {
             Machine machine, WantedNetwork network, HostFacts facts, OperatorCa ca, boolean force) {
         boolean sameCa =
                 facts.content(NodePaths.TLS_CA)
-                        .map(pem -> pem.strip().equals(ca.rootPem().strip()))
+                        .map(pem -> pem.contains(ca.rootPem().strip()))
                         .orElse(false);
         if (!sameCa
                 && Nodes.isExternal(machine)
-                && facts.content(NodePaths.TLS_CA).isPresent()
+                && facts.content(NodePaths.TLS_CA)
+                        .filter(pem -> !keys.isTrustedBy(pem, ca))
+                        .isPresent()
                 && !prompt.accepts(Risk.DATA_LOSS)) {
             throw OtherCluster.refusal(
                     workspace, machine, facts.content(NodePaths.TLS_CA).orElseThrow());

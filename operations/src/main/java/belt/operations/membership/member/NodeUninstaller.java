@@ -8,6 +8,7 @@ import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.KeyDelivery;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.invocation.Reporter;
+import belt.pki.OperatorCa;
 import belt.provider.Machine;
 import belt.provision.NodeRemover;
 import belt.provision.facts.FactsReader;
@@ -71,9 +72,9 @@ public final class NodeUninstaller {
     }
 
     private boolean isOthers(HostFacts facts) {
-        String ours = keys.operatorCa().rootPem();
+        OperatorCa ours = keys.operatorCa();
         return facts.content(NodePaths.TLS_CA)
-                .filter(pem -> !pem.strip().equals(ours.strip()))
+                .filter(pem -> !keys.isTrustedBy(pem, ours))
                 .isPresent();
     }
 

@@ -23,9 +23,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The keys that belt keeps for a cluster: the SSH key, the operator CA, the operator's certificate. Each is made when
 /// it is first needed.
@@ -68,6 +70,33 @@ public final class ClusterKeys {
                 : problem;
     }
 
+    /// @throws BeltException.MissingCredentials if a rotation in another folder has replaced the key in this file
+    public void requireNotRetired(String file) {
+        RetiredKeys retired = RetiredKeys.of(cluster);
+        if (!retired.digests().isEmpty()
+                && cluster.read(file).filter(retired::contains).isPresent()) {
+            throw new BeltException.MissingCredentials(
+                    OperateProblem.RETIRED_KEY,
+                    cluster.folder().resolve(file)
+                            + " was replaced by a key rotation in another folder");
+        }
+    }
+
+    /// The certificates of the operator CA and, during a rotation, of its predecessor.
+    public List<String> trustedRoots(OperatorCa ca) {
+        return Stream.concat(
+                        Stream.of(ca.rootPem()),
+                        StagedKeys.operatorCa(cluster).previous().stream()
+                                .map(StagedKeys.Pair::publicText))
+                .distinct()
+                .toList();
+    }
+
+    /// Whether a node with this `ca.pem` belongs to the cluster.
+    public boolean isTrustedBy(String bundle, OperatorCa ca) {
+        return trustedRoots(ca).stream().map(String::strip).anyMatch(bundle::contains);
+    }
+
     /// The key of the operator CA; empty if there is none yet.
     public Optional<Secret> findCaKey() {
         return cluster.isPersonal()
@@ -81,6 +110,7 @@ public final class ClusterKeys {
         if (cluster.isPersonal()) {
             return borrowed(LentKeys.SSH_PUBLIC_KEY).reveal().strip();
         }
+        requireNotRetired(LentKeys.SSH_KEY);
         Path file = cluster.sshKey();
         try {
             if (!Files.exists(file)) {
@@ -144,6 +174,7 @@ public final class ClusterKeys {
         if (cluster.isPersonal()) {
             return OperatorCa.of(borrowed(LentKeys.CA).reveal(), borrowed(LentKeys.CA_KEY), clock);
         }
+        requireNotRetired(LentKeys.CA_KEY);
         Path root = cluster.pki().resolve("ca.pem");
         Path key = cluster.pki().resolve("ca-key.pem");
         try {
@@ -190,7 +221,7 @@ public final class ClusterKeys {
         var pair = OperatorCa.newKeyPair();
         var issued = ca.client(pair.getPublic(), operator, validity);
         var files = new LinkedHashMap<String, String>();
-        files.put("ca.pem", ca.rootPem());
+        files.put("ca.pem", String.join("", trustedRoots(ca)));
         files.put("key.pem", Pem.of(pair.getPrivate()).reveal());
         files.put("cert.pem", issued.pem());
         return files;

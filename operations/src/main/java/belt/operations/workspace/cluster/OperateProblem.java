@@ -22,6 +22,11 @@ public enum OperateProblem implements ProblemCode {
     OTHER_KEY("adopt.other-key", "Move the key that is there away, if the other is the right one"),
     NO_KEY("adopt.no-key", "Give the private key's file, with its .pub beside it"),
     NO_CA("operator.no-ca", "Run the command in the folder in which the cluster was made"),
+    RETIRED_KEY(
+            "keys.retired",
+            "Replace this folder with a copy of the one in which the keys were rotated"),
+    ROTATION_BLOCKED(
+            "keys.rotation-blocked", "Fix what the message names, then run the same command again"),
     WAIT("status.not-reached", "Look at the machines with belt ls; give --timeout more time");
 
     private final String id;

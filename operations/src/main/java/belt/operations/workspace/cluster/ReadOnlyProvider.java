@@ -155,6 +155,11 @@ record ReadOnlyProvider(MachineProvider provider, ClusterState cluster) implemen
     }
 
     @Override
+    public void removeSshKey(String publicKey) {
+        throw refused("remove an SSH key");
+    }
+
+    @Override
     public void forgetCluster() {
         throw refused("forget the cluster");
     }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.mirror.MirrorParts;
 import belt.core.Bytes;
+import belt.core.Secret;
 import belt.core.Sha256;
+import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ProviderSetting;
 import belt.operations.workspace.cluster.SharedSettings;
+import belt.operations.workspace.cluster.StagedKeys;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Journal;
@@ -354,5 +357,33 @@ class MirrorTest {
         assertThat(new SharedSettings(a).pending())
                 .extracting(ProviderSetting::text)
                 .containsExactly("cloud.endpoint=own");
+    }
+
+    @Test
+    void aRotatedKeyReplacesTheMirrorsAndNeverReachesOrComesBackFromAnOldCopy() {
+        ClusterState owner = folder("owner");
+        ClusterState copy = folder("copy");
+        make(owner, "w1");
+        var keys = new ClusterKeys(owner, CLOCK);
+        keys.sshPublicKey();
+        keys.operatorCa();
+        sync(owner);
+        sync(copy);
+        for (StagedKeys staged : List.of(StagedKeys.ssh(owner), StagedKeys.operatorCa(owner))) {
+            String old = owner.read(staged.privateFile()).orElseThrow();
+            staged.stage(
+                    () -> new StagedKeys.Pair("new public", Secret.of("new private")), owner::read);
+            staged.activate();
+            sync(owner);
+            sync(copy);
+            assertThat(copy.read(staged.privateFile())).contains(old);
+            assertThat(Entries.unpackAll(contents.values()))
+                    .containsEntry(staged.privateFile(), "new private")
+                    .containsEntry(staged.publicFile(), "new public")
+                    .doesNotContainValue(old);
+        }
+        var stale = new ClusterKeys(copy, CLOCK);
+        assertThatThrownBy(stale::sshPublicKey).hasMessageContaining("replaced by a key rotation");
+        assertThatThrownBy(stale::operatorCa).hasMessageContaining("replaced by a key rotation");
     }
 }

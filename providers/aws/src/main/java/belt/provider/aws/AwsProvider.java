@@ -304,6 +304,14 @@ final class AwsProvider implements MachineProvider {
     }
 
     @Override
+    public void removeSshKey(String publicKey) throws InterruptedException {
+        var keys = new Keys(context.cluster(), settings);
+        for (Ec2Region region : ownRegions()) {
+            keys.remove(region, publicKey);
+        }
+    }
+
+    @Override
     public void forgetCluster() throws InterruptedException {
         Answers.requireNone(
                 context.cluster(),

@@ -80,7 +80,17 @@ record Keys(String cluster, AwsSettings settings) {
 
     /// Removes the pairs that belt imported for the cluster.
     void forget(Ec2Region region) throws InterruptedException {
-        for (KeyPairInfo pair : find(region, "tag:" + Tags.CLUSTER, cluster)) {
+        delete(region, find(region, "tag:" + Tags.CLUSTER, cluster));
+    }
+
+    /// Removes one of them.
+    void remove(Ec2Region region, String publicKey) throws InterruptedException {
+        delete(region, find(region, "key-name", name(publicKey)));
+    }
+
+    private static void delete(Ec2Region region, List<KeyPairInfo> pairs)
+            throws InterruptedException {
+        for (KeyPairInfo pair : pairs) {
             region.call(
                     "DeleteKeyPair",
                     ec2 -> ec2.deleteKeyPair(each -> each.keyPairId(pair.keyPairId())));

@@ -161,6 +161,17 @@ class AwsClusterTest {
     }
 
     @Test
+    void removesOnlyTheReplacedSshKey() throws InterruptedException {
+        try (MachineProvider provider = bed.open(Map.of())) {
+            create(provider, "a");
+            provider.removeSshKey("ssh-ed25519 AAAA other");
+            assertThat(bed.ec2().keysAndGroups("us-east-1")).hasSize(4);
+            provider.removeSshKey(Ec2Bed.spec().sshPublicKey());
+            assertThat(bed.ec2().keysAndGroups("us-east-1")).hasSize(3);
+        }
+    }
+
+    @Test
     void prepareCanBeRepeatedAfterLostReplies() throws InterruptedException {
         bed.ec2().faults().loseReply("CreateSecurityGroup", 2);
         bed.ec2().faults().loseReply("ImportKeyPair", 2);

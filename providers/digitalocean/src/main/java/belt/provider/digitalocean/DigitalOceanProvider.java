@@ -249,6 +249,11 @@ final class DigitalOceanProvider extends CloudProvider {
     }
 
     @Override
+    public void removeSshKey(String publicKey) throws InterruptedException {
+        keys.remove(publicKey);
+    }
+
+    @Override
     public void forgetCluster() throws InterruptedException {
         Answers.requireNone(
                 context.cluster(),

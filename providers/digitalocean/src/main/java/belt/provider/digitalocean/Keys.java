@@ -72,6 +72,14 @@ final class Keys {
         }
     }
 
+    /// Removes one of them.
+    void remove(String line) throws InterruptedException {
+        String fingerprint = fingerprint(line);
+        if (vendor.key(fingerprint).filter(key -> name().equals(key.getName())).isPresent()) {
+            vendor.deleteKey(fingerprint);
+        }
+    }
+
     /// MD5 of the key's bytes in colon-separated pairs, as DigitalOcean identifies keys.
     static String fingerprint(String line) {
         String[] words = line.strip().split("\\s+");

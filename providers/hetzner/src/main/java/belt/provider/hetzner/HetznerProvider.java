@@ -182,6 +182,15 @@ final class HetznerProvider extends CloudProvider {
     }
 
     @Override
+    public void removeSshKey(String publicKey) throws InterruptedException {
+        for (Item key : api.all("ssh_keys", "label_selector", names.selector())) {
+            if (Planner.material(key.text("public_key")).equals(Planner.material(publicKey))) {
+                api.delete("/ssh_keys/" + key.id());
+            }
+        }
+    }
+
+    @Override
     public void forgetCluster() throws InterruptedException {
         Answers.requireNone(
                 names.cluster(),

@@ -273,7 +273,7 @@ record Planner(
     }
 
     /// Without the comment.
-    private static String material(String line) {
+    static String material(String line) {
         return Stream.of(line.strip().split("\\s+")).limit(2).collect(Collectors.joining(" "));
     }
 

@@ -118,6 +118,20 @@ class HetznerLimitsTest {
     }
 
     @Test
+    void removesAReplacedSshKeyOnlyForTheClusterThatUploadedIt() throws InterruptedException {
+        try (MachineProvider one = open("one", Map.of());
+                MachineProvider other = open("other", Map.of())) {
+            HetznerBed.create(one, List.of("a"));
+            int before = cloud.things().size();
+            other.removeSshKey(HetznerBed.SPEC.sshPublicKey());
+            one.removeSshKey("ssh-ed25519 AAAA other");
+            assertThat(cloud.things()).hasSize(before);
+            one.removeSshKey(HetznerBed.SPEC.sshPublicKey());
+            assertThat(cloud.things()).hasSize(before - 1);
+        }
+    }
+
+    @Test
     void lostAnswersMakeNothingTwice() throws InterruptedException {
         Stream.of("servers", "networks", "firewalls", "ssh_keys", "placement_groups")
                 .forEach(kind -> cloud.loseAnswer("POST /" + kind));

@@ -92,6 +92,9 @@ public interface ClusterControl {
     /// Sends a test alert, and returns each receiver's error by name; empty for a success.
     Map<String, String> testAlerts();
 
+    /// Encrypts all secrets, configs and resources with a new key.
+    void rotateDataKey();
+
     /// Replaces a node's spec.
     ///
     /// @param version the version that the client saw

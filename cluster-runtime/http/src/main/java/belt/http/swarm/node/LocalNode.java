@@ -138,6 +138,12 @@ public interface LocalNode {
     /// @throws belt.core.BeltException.Conflict if the node is not locked
     void unlock(Secret key) throws InterruptedException;
 
+    /// Stores another key for this manager's log.
+    ///
+    /// @param active whether it encrypts from now on; every manager must have the key by then
+    /// @return false if the log is not encrypted
+    boolean addLogKey(Secret key, boolean active) throws InterruptedException;
+
     /// Leaves the cluster.
     ///
     /// @param force even if that loses the quorum or the cluster's state

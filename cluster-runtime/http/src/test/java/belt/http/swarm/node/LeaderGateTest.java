@@ -47,6 +47,11 @@ class LeaderGateTest {
         }
 
         @Override
+        public boolean addLogKey(Secret key, boolean active) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void unlock(Secret key) {
             throw new AssertionError("not asked for");
         }

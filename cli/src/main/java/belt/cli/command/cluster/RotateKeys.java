@@ -1,0 +1,63 @@
+package belt.cli.command.cluster;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.rotation.KeyKind;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Plan;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// `belt cluster rotate-keys`.
+final class RotateKeys implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.CLUSTERS,
+                        "cluster rotate-keys",
+                        "Replace the cluster's keys without downtime")
+                .arguments("[KEY…]")
+                .example(
+                        "belt cluster rotate-keys",
+                        "all keys: old copies of .belt and old backups lose access")
+                .example("belt cluster rotate-keys log secrets", "only the encryption keys")
+                .note(
+                        "KEY is one of "
+                                + KeyKind.words(List.of(KeyKind.values()), ", ")
+                                + ". All machines must be running. Run the command again to continue after an interruption.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Set<KeyKind> kinds =
+                call.arguments().stream().map(KeyKind::parse).collect(Collectors.toSet());
+        ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
+        Plan<Consumer<KeyKind>> plan =
+                new MembershipWiring(context)
+                        .keyRotation(LockedRun.toPlan(call, context, "cluster rotate-keys"))
+                        .plan(kinds);
+        return Execution.of(call, plan.planned())
+                .showing(change -> call.out().say(change.line()))
+                .asking("Rotate these keys of " + call.cluster().name() + "?")
+                .run(() -> {
+                    try (var _ = call.interrupts().during(call.again())) {
+                        plan.execute(kind ->
+                                call.out()
+                                        .result(
+                                                Result.of("key", kind.word(), "rotated"),
+                                                kind.word()));
+                    }
+                    call.out()
+                            .say(
+                                    "Earlier backups still contain the old keys and the values of your secrets. Make a new backup now.");
+                    call.out().next("belt cluster backup");
+                });
+    }
+}

@@ -1,0 +1,41 @@
+package belt.http.swarm.cluster;
+
+import belt.core.Secret;
+import belt.http.server.Exchange;
+import belt.http.server.Router;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Requests;
+import belt.spec.json.Fields;
+import java.io.IOException;
+
+/// Rotation of the encryption keys.
+public final class KeysApi {
+    private final LeaderGate gate;
+    private final LocalNode local;
+
+    public KeysApi(LeaderGate gate, LocalNode local) {
+        this.gate = gate;
+        this.local = local;
+    }
+
+    public void addTo(Router router) {
+        router.on("POST", "/belt/v1/keys/log", (exchange, _) -> addLogKey(exchange))
+                .on(
+                        "POST",
+                        "/belt/v1/keys/secrets",
+                        gate.onLeader((exchange, _, cluster) -> {
+                            exchange.mayBeSilent();
+                            cluster.control().rotateDataKey();
+                            exchange.empty(200);
+                        }));
+    }
+
+    /// Each manager receives the key directly. In the log, the old key would reveal it.
+    private void addLogKey(Exchange exchange) throws IOException, InterruptedException {
+        Fields body = Requests.body(exchange);
+        exchange.mayBeSilent();
+        boolean encrypted = local.addLogKey(Secret.of(body.text("Key")), body.flag("Active"));
+        exchange.json(200, json -> json.object(o -> o.flag("Encrypted", encrypted)));
+    }
+}

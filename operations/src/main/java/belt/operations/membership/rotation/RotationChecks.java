@@ -1,0 +1,126 @@
+package belt.operations.membership.rotation;
+
+import belt.client.ClusterClient;
+import belt.client.ClusterSummary;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.model.NodeState;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.membership.tracking.ClusterOperation;
+import belt.operations.membership.tracking.OpenCreates;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import java.util.List;
+import java.util.Set;
+
+/// Refuses a rotation that is known to be unable to finish.
+public final class RotationChecks {
+    private final ClusterState cluster;
+    private final ClusterKeys keys;
+    private final Apis apis;
+    private final OpenCreates creates;
+    private final Reporter out;
+
+    public RotationChecks(
+            ClusterState cluster, ClusterKeys keys, Apis apis, OpenCreates creates, Reporter out) {
+        this.cluster = cluster;
+        this.keys = keys;
+        this.apis = apis;
+        this.creates = creates;
+        this.out = out;
+    }
+
+    void requireReady(Set<KeyKind> kinds) throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        ClusterSummary settings = manager.cluster().inspect();
+        requireCurrentFolder(kinds);
+        MachineNodes nodes = apis.machineNodes(manager.nodes().list());
+        for (NodeSummary node : nodes.all()) {
+            if (!node.waits()) {
+                requireReady(kinds, node, nodes.findMachine(node).isPresent());
+            }
+        }
+        if (kinds.contains(KeyKind.LOG) && settings.spec().autoLockManagers()) {
+            out.warn(
+                    "the unlock key is not replaced; run belt docker swarm unlock-key --rotate and store the new one");
+        }
+    }
+
+    private void requireReady(Set<KeyKind> kinds, NodeSummary node, boolean inInventory) {
+        boolean affected =
+                kinds.contains(KeyKind.OPERATOR_CA)
+                        || node.manager()
+                                && (kinds.contains(KeyKind.LOG)
+                                        || kinds.contains(KeyKind.SECRETS)
+                                        || kinds.contains(KeyKind.HTTPS));
+        if (affected && !node.knowsKeyRotation()) {
+            throw blocked(
+                            "node "
+                                    + node.hostname()
+                                    + " or the leader runs a version that cannot rotate keys")
+                    .withRemedy("belt upgrade");
+        }
+        if (node.state() == NodeState.DOWN
+                && (kinds.contains(KeyKind.NODE_CA)
+                        || node.manager() && kinds.contains(KeyKind.LOG))) {
+            throw blocked("node " + node.hostname() + " is down and would keep the old keys")
+                    .withDetail("start it or remove it from the cluster")
+                    .withRemedy("belt doctor " + node.hostname());
+        }
+        if (!inInventory
+                && node.manager()
+                && (kinds.contains(KeyKind.LOG) || kinds.contains(KeyKind.OPERATOR_CA))) {
+            throw blocked("manager " + node.hostname() + " is not in this folder's inventory")
+                    .withRemedy("belt ls --refresh");
+        }
+        if (!inInventory && kinds.stream().anyMatch(KeyKind::needsOwner)) {
+            out.warn(
+                    "node "
+                            + node.hostname()
+                            + " is not in this folder's inventory: its authorized_keys and API certificates do not change");
+        }
+    }
+
+    /// Repeated under the lock, which fetches the changes of other folders.
+    void requireCurrentFolder(Set<KeyKind> kinds) {
+        List<KeyKind> owners = kinds.stream().filter(KeyKind::needsOwner).toList();
+        if (!owners.isEmpty() && cluster.isPersonal()) {
+            throw new BeltException.InvalidInput(
+                    OperateProblem.NO_CA,
+                    "only the owner's folder can rotate " + KeyKind.words(owners, ", "));
+        }
+        if (!owners.isEmpty()) {
+            keys.requireNotRetired(LentKeys.SSH_KEY);
+            keys.requireNotRetired(LentKeys.CA_KEY);
+            List<String> stopped =
+                    cluster.inventory().machines().stream()
+                            .filter(StoppedMachines::isRecorded)
+                            .map(Machine::name)
+                            .toList();
+            if (!stopped.isEmpty()) {
+                throw blocked("stopped machines would keep the old keys: " + Risks.named(stopped))
+                        .withDetail("start or remove them")
+                        .withRemedy("belt start " + String.join(" ", stopped));
+            }
+        }
+        List<ClusterOperation> open = creates.list();
+        if (!open.isEmpty() && (!owners.isEmpty() || kinds.contains(KeyKind.NODE_CA))) {
+            throw blocked(
+                            "unfinished operation "
+                                    + open.getFirst().id()
+                                    + " would create machines with the old keys")
+                    .withRemedy("belt resume " + open.getFirst().id());
+        }
+    }
+
+    static BeltException blocked(String why) {
+        return new BeltException.Conflict(OperateProblem.ROTATION_BLOCKED, why);
+    }
+}

@@ -1,0 +1,51 @@
+package belt.operations.membership.rotation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.core.shell.ShellScript;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuthorizedKeysTest {
+    @TempDir private Path folder;
+
+    @Test
+    void keepsOptionsAndOtherKeysAndCanBeRepeated() throws Exception {
+        Path file = folder.resolve("authorized_keys");
+        String before =
+                """
+                ssh-rsa OTHER $(someone) \\n
+                command="echo a & b",no-pty ssh-ed25519 OLD+/1 belt-cluster:demo:
+                ssh-ed25519 ABANDONED mark:
+                ssh-rsa IMPORTED\
+                """;
+        Files.writeString(file, before);
+
+        String both = edit(file, "add");
+        assertThat(both.lines()).containsAll(before.lines().toList()).hasSize(6);
+        assertThat(edit(file, "add")).isEqualTo(both);
+        assertThat(edit(file, "remove"))
+                .isEqualTo(
+                        """
+                        ssh-rsa OTHER $(someone) \\n
+                        command="echo a & b",no-pty ssh-ed25519 NEW belt-cluster:demo: mark:
+                        ssh-ed25519 NEW mark:
+                        """)
+                .isEqualTo(edit(file, "add"));
+    }
+
+    private static String edit(Path file, String mode) throws Exception {
+        String script =
+                ShellScript.load(SshKeyRotation.class, "edit-authorized-keys.sh")
+                        .with("mode", mode)
+                        .with("old", "OLD+/1 IMPORTED")
+                        .with("new", "ssh-ed25519 NEW")
+                        .with("mark", "mark:")
+                        .text();
+        assertThat(new ProcessBuilder("sh", "-c", script, "sh", file.toString()).start().waitFor())
+                .isZero();
+        return Files.readString(file);
+    }
+}
