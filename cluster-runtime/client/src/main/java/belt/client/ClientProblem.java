@@ -8,9 +8,7 @@ public enum ClientProblem implements ProblemCode {
             "api.unreachable",
             "Look whether the machine runs with belt ls, and at its log with belt logs --unit beltd NODE"),
     CONNECTION_LOST("api.connection-lost", "Run the same command again, or ask another manager"),
-    TLS(
-            "api.tls-failed",
-            "Renew the node's certificate by provisioning the machine again; after a key rotation, ask the owner for a new folder"),
+    TLS("api.tls-failed", "Renew the node's certificate by provisioning the machine again"),
     NO_CERTIFICATE(
             "api.no-certificate", "Make the cluster's keys by creating a machine with belt create"),
     CERTIFICATE_UNREADABLE(

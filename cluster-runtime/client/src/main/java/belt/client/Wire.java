@@ -17,7 +17,9 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.PKIXReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -278,7 +280,12 @@ final class Wire implements AutoCloseable {
                     default -> String.valueOf(e.getMessage());
                 };
         if (e instanceof SSLException) {
-            String trouble = hasExpired(e) ? "its certificate has expired" : why;
+            String trouble =
+                    hasExpired(e)
+                            ? "its certificate has expired"
+                            : hasUnknownIssuer(e)
+                                    ? "its certificate is from another CA; if the keys were rotated, ask the owner for a new folder"
+                                    : why;
             var failed =
                     new BeltException.Unreachable(
                             ClientProblem.TLS,
@@ -287,6 +294,15 @@ final class Wire implements AutoCloseable {
             return hasExpired(e) ? failed.withRemedy("belt cert verify") : failed;
         }
         return new BeltException.Unreachable(ClientProblem.UNREACHABLE, place() + ": " + why, e);
+    }
+
+    private static boolean hasUnknownIssuer(Throwable e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertPathValidatorException invalid) {
+                return invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR;
+            }
+        }
+        return false;
     }
 
     private static boolean hasExpired(Throwable e) {

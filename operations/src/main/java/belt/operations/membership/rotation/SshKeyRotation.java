@@ -173,7 +173,8 @@ public final class SshKeyRotation {
             throws InterruptedException {
         if (OwnHostKey.isDue(
                 Optional.of(
-                        session.run(RemoteCommand.of(List.of("cat", OwnHostKey.FILE))).stdout()))) {
+                        session.run(RemoteCommand.of(List.of("cat", OwnHostKey.FILE)).root())
+                                .stdout()))) {
             OwnHostKey.make(session, client)
                     .ifPresent(why -> out.warn(machine.name() + ": " + why));
         }
