@@ -213,7 +213,7 @@ final class CommandLines {
                     Kind.PLANS_FOR_MACHINES,
                     """
                     cluster autoscale
-                    cluster rotate-keys secrets
+                    cluster rotate-keys join-tokens
                     cluster resume
                     image rm shop:9
                     bench run --fail-over
