@@ -97,7 +97,7 @@ final class ComposeCommandChecks {
                         isRefused(
                                 "echo 'RUN exit 3' >>app/Dockerfile",
                                 "sed -i '$d' app/Dockerfile",
-                                "app/Dockerfile:3"),
+                                "app/Dockerfile:4"),
                 () -> isRefused("mv app/version .", "mv version app", "version"),
                 () -> isRefused("truncate -s 20G site/huge", "rm site/huge", "huge"),
                 () ->
