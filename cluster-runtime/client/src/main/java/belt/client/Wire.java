@@ -23,6 +23,7 @@ import java.security.cert.PKIXReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -171,11 +172,7 @@ final class Wire implements AutoCloseable {
         Connection.Answer answer =
                 connection.exchange(method, path, place(), body, patience, headers);
         byte[] bytes = answer.body().readAllBytes();
-        if (answer.reusable()) {
-            keep(connection);
-        } else {
-            connection.close();
-        }
+        release(connection, answer.reusable());
         if (answer.status() >= 300) { // no manager redirects
             throw ApiFailure.of(answer.status(), bytes, place());
         }
@@ -239,8 +236,17 @@ final class Wire implements AutoCloseable {
     ///
     /// @param more header lines, each with its line end
     void upload(String path, Upload body, String more, Consumer<String> lines) {
-        try (Connection connection = connect(usual)) {
-            Connection.Answer answer = connection.upload(path, place(), body, usual, more);
+        // A server closes a connection if it did not read the whole body, so only requests without
+        // one share connections.
+        boolean empty = body.equals(Upload.NOTHING);
+        Connection connection =
+                Objects.requireNonNullElseGet(empty ? takeAlive() : null, () -> connect(usual));
+        boolean reusable = false;
+        try {
+            Connection.Answer answer =
+                    empty
+                            ? connection.exchange("POST", path, place(), new byte[0], usual, more)
+                            : connection.upload(path, place(), body, usual, more);
             if (answer.status() >= 300) {
                 throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
             }
@@ -250,8 +256,11 @@ final class Wire implements AutoCloseable {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 lines.accept(line);
             }
+            reusable = empty && answer.reusable();
         } catch (IOException e) {
             throw lost(e);
+        } finally {
+            release(connection, reusable);
         }
     }
 
@@ -354,7 +363,11 @@ final class Wire implements AutoCloseable {
         return connection;
     }
 
-    private void keep(Connection connection) {
+    private void release(Connection connection, boolean reusable) {
+        if (!reusable) {
+            connection.close();
+            return;
+        }
         synchronized (idle) {
             idle.add(new Idle(connection, Deadline.in(IDLE_TIMEOUT)));
         }

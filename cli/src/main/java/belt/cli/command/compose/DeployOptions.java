@@ -54,7 +54,7 @@ final class DeployOptions {
     record Deployment(ProjectPlan project, Map<String, Secret> logins, Images.LoginScope scope) {
         int execute(Call call, StackPlan plan, Execution.Work afterwards)
                 throws InterruptedException {
-            ClusterClient manager = call.apis().manager().client();
+            ClusterClient manager = call.apis().recentManager();
             var applications = new ApplicationsWiring(call.invocation());
             plan.requireCapableManagers(manager);
             applications.imageBuilds(logins).check(plan.builds());

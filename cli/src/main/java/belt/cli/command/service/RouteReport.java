@@ -18,7 +18,7 @@ public final class RouteReport {
     /// @param services the names of those that were deployed
     public static void show(Call call, Apis apis, Collection<String> services)
             throws InterruptedException {
-        if (apis.manager().client().services().list().stream()
+        if (apis.recentManager().services().list().stream()
                 .noneMatch(each -> services.contains(each.name()) && Route.anyIn(each.labels()))) {
             return;
         }

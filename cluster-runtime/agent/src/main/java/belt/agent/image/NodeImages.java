@@ -338,6 +338,20 @@ public final class NodeImages {
                             image.digest(), List.of(new ImageSummary.Tag(image.name(), given)));
                     return true;
                 });
+        Thread.ofVirtual().name("image-tag").start(() -> provideIfLocal(image));
+    }
+
+    /// Tags an image that was built on this node in the engine, so that its first task does not have to wait for that.
+    private void provideIfLocal(ClusterImage image) {
+        try {
+            if (engine.findImage(ImageLoader.localName(image.digest())).isPresent()) {
+                provide(image);
+            }
+        } catch (BeltException e) {
+            LOG.debug("image {} is tagged when a task needs it: {}", image.name(), e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// The cluster's images, as the leader knows them.

@@ -7,6 +7,7 @@ import belt.client.NodeSummary;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.workspace.invocation.Connections;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
 /// else any that answers. A command has one, which its end closes.
@@ -59,6 +61,9 @@ public final class Apis implements Connections.Kept {
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
     private static final int MAX_PARALLEL = 16;
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
+    private record Recent(ClusterClient client, Deadline until) {}
 
     private final ClusterState cluster;
     private final ApiClients clients;
@@ -68,6 +73,7 @@ public final class Apis implements Connections.Kept {
     private final Polling polling;
     private final Reporter out;
 
+    private volatile @Nullable Recent recent;
     private boolean silenceSaid;
     private boolean expiryChecked;
 
@@ -135,9 +141,19 @@ public final class Apis implements Connections.Kept {
     ///
     /// @throws BeltException.Unreachable if no node answers, or none that answers is a manager
     public Reached manager() throws InterruptedException {
+        recent = null;
         Reached found = searchManager();
-        return new Reached(
-                found.machine(), found.client().orElse(this::nextManager), found.standing());
+        ClusterClient client = found.client().orElse(this::nextManager);
+        if (found.decides()) {
+            recent = new Recent(client, Deadline.in(RECENT));
+        }
+        return new Reached(found.machine(), client, found.standing());
+    }
+
+    /// Like {@link #manager}, but without a new search if one has just succeeded. For a series of requests that change no machine.
+    public ClusterClient recentManager() throws InterruptedException {
+        Recent known = recent;
+        return known == null || known.until().passed() ? manager().client() : known.client();
     }
 
     private ClusterClient nextManager() {

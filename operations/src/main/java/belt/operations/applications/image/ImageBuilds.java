@@ -48,7 +48,7 @@ public final class ImageBuilds {
     /// @throws BeltException with all reasons if they need BuildKit and no node has it
     public void check(List<ServiceBuild> builds) throws InterruptedException {
         if (!builds.isEmpty()) {
-            var images = new BuiltImages(apis.manager().client());
+            var images = new BuiltImages(apis.recentManager());
             check(builds, images, new BuilderChoice(apis, images.builders()));
         }
     }
@@ -110,7 +110,7 @@ public final class ImageBuilds {
 
     /// Builds an image and those that it is based on, unless the cluster has them.
     public Built build(ServiceBuild build) throws InterruptedException {
-        var images = new BuiltImages(apis.manager().client());
+        var images = new BuiltImages(apis.recentManager());
         Optional<Built> existing = images.find(build);
         if (existing.isPresent()) {
             return existing.get();

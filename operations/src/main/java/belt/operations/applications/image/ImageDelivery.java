@@ -69,7 +69,7 @@ public record ImageDelivery(Apis apis, StopRequest stop, Polling polling) {
 
     /// Removes a name from all connected managers. The leader may copy it back between two of them, so this repeats until it is gone.
     public void untag(String name) throws InterruptedException {
-        ClusterClient manager = apis.manager().client();
+        ClusterClient manager = apis.recentManager();
         List<NodeSummary> nodes = manager.nodes().list();
         MachineNodes machines = apis.machineNodes(nodes);
         List<ClusterClient> managers =
@@ -99,7 +99,7 @@ public record ImageDelivery(Apis apis, StopRequest stop, Polling polling) {
     }
 
     private ClusterClient manager() throws InterruptedException {
-        return apis.manager().client();
+        return apis.recentManager();
     }
 
     private <T> T stored(ClusterImage image, Supplier<T> request) throws InterruptedException {

@@ -49,7 +49,7 @@ public final class ImageInspector {
         if (requests.isEmpty()) {
             return Map.of();
         }
-        ClusterClient manager = apis.manager().client();
+        ClusterClient manager = apis.recentManager();
         List<NodeSummary> nodes = manager.nodes().list();
         if (nodes.stream().noneMatch(NodeSummary::keepsImages)) {
             return Map.of();

@@ -213,6 +213,6 @@ public final class DeployedProject {
     }
 
     private ClusterClient manager() throws InterruptedException {
-        return apis.manager().client();
+        return apis.recentManager();
     }
 }

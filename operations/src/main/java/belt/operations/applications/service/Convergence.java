@@ -36,6 +36,8 @@ public final class Convergence {
     /// How long the controller of groups may take to begin with machines for tasks that find no node.
     private static final Duration CONTROLLER = Duration.ofSeconds(15);
 
+    private static final Duration USUAL_START = Duration.ofSeconds(1);
+
     private static final Set<TaskState> STARTED =
             Set.of(TaskState.STARTING, TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
 
@@ -89,7 +91,7 @@ public final class Convergence {
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean converged =
                 polling.until(() -> {
-                    ClusterClient client = apis.manager().client();
+                    ClusterClient client = apis.recentManager();
                     for (var each = waits.iterator(); each.hasNext(); ) {
                         if (each.next().isOver(client, progress)) {
                             each.remove();
@@ -114,11 +116,12 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void await(Dependency dependency, boolean changed) throws InterruptedException {
         var wait = new Wait(dependency.service(), Instant.MAX);
+        Deadline starting = Deadline.in(USUAL_START);
         polling.require(
                 dependency.text(),
                 CoreProblem.DEADLINE,
                 () -> {
-                    ClusterClient client = apis.manager().client();
+                    ClusterClient client = apis.recentManager();
                     ServiceSummary now = client.services().require(dependency.service());
                     if (changed
                             && hasUpdateState(
@@ -137,6 +140,12 @@ public final class Convergence {
                             && isUp(client, now)) {
                         return true;
                     }
+                    if (changed
+                            && dependency.condition() == Dependency.Condition.SERVICE_UP
+                            && now.spec().replicated()
+                            && !starting.passed()) {
+                        return false; // too early to look for the cause of a delay
+                    }
                     return dependency.condition() == Dependency.Condition.SERVICE_STARTED
                                     && tasks(client, now).stream()
                                             .anyMatch(task -> STARTED.contains(task.state()))
@@ -153,7 +162,7 @@ public final class Convergence {
                 job + " has completed",
                 CoreProblem.DEADLINE,
                 () -> {
-                    ClusterClient client = apis.manager().client();
+                    ClusterClient client = apis.recentManager();
                     ServiceSummary now = client.services().require(job);
                     return wait.isDone(
                             client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);

@@ -72,7 +72,7 @@ public final class StackRun {
     }
 
     ClusterClient manager() throws InterruptedException {
-        ClusterClient client = apis.manager().client();
+        ClusterClient client = apis.recentManager();
         return releases == null ? client : releases.attribute(client);
     }
 
