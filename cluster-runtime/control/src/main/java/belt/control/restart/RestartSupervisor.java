@@ -147,8 +147,8 @@ public final class RestartSupervisor {
     /// reports nothing more about them.
     private boolean oldOnesLeft(ServiceSlots slots, Slot slot) {
         if (ProxyLabels.isProxy(slots.service().spec().labels())) {
-            return false; // replaced proxies can run for days, and hold nothing that a new one
-                          // needs
+            // Replaced proxies can run for days, and hold nothing that a new one needs.
+            return false;
         }
         for (Task task : slot.tasks()) {
             boolean there = task.number() != 0 && !task.state().terminal();
