@@ -24,7 +24,9 @@ record ExecNetwork(@Nullable TaskNetworks networks, ProcessPorts ports) {
     void takeNameServers(TaskWork work) {
         if (networks != null && isOwn(work)) {
             networks.nameServers(
-                    work.id().value(), work.spec().task().container().dns().nameservers());
+                    work.id().value(),
+                    work.task().attachments().getFirst().network(),
+                    work.spec().task().container().dns().nameservers());
         }
     }
 

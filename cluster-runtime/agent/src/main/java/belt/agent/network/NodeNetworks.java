@@ -145,15 +145,13 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         }
     }
 
-    /// Only processes query the gateway of the ingress network.
     private NameStandby.Clients nameClients(Network network) {
         String own = host.address();
         return new NameStandby.Clients(
                 network,
                 table.endpoints(network.id()).stream()
                         .filter(each -> each.host().equals(own))
-                        .filter(each ->
-                                !network.spec().ingress() || resolvers.isProcess(each.key().id()))
+                        .filter(each -> resolvers.queries(each, network.spec().ingress()))
                         .toList());
     }
 
@@ -450,8 +448,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             }
 
             @Override
-            public void nameServers(String task, List<String> addresses) {
-                putNameServers(task, true, addresses);
+            public void nameServers(String task, String network, List<String> addresses) {
+                putNameServers(task, network, addresses);
             }
 
             @Override
@@ -623,11 +621,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
 
     @Override
     public void nameServers(TaskId task, List<String> addresses) {
-        putNameServers(task.value(), false, addresses);
+        putNameServers(task.value(), TaskResolvers.CONTAINER, addresses);
     }
 
-    private void putNameServers(String task, boolean process, List<String> addresses) {
-        if (resolvers.put(task, process, addresses)) {
+    private void putNameServers(String task, String network, List<String> addresses) {
+        if (resolvers.put(task, network, addresses)) {
             planSave();
             standbyUpdates.changed();
         }

@@ -1,5 +1,6 @@
 package belt.agent.network;
 
+import belt.api.NetworkMessage.Endpoint;
 import belt.core.AtomicFile;
 import belt.core.FileFailure;
 import belt.net.Cidr;
@@ -20,39 +21,47 @@ import org.slf4j.LoggerFactory;
 /// adopted its tasks.
 final class TaskResolvers implements Upstreams {
     private static final Logger LOG = LoggerFactory.getLogger(TaskResolvers.class);
-    private static final String PROCESS = "process";
 
-    private record Settings(boolean process, List<InetAddress> servers) {}
+    /// In place of a network's id: a container may query the gateway of any of its networks except ingress.
+    static final String CONTAINER = "container";
+
+    private record Settings(String network, List<InetAddress> servers) {}
 
     private final Path file;
     private final Map<String, Settings> tasks = new ConcurrentHashMap<>();
 
-    /// @param file a line for each task: its id, `process` or `container`, and its name servers
+    /// @param file a line for each task: its id, the network that it queries, and its name servers
     TaskResolvers(Path file) {
         this.file = file;
     }
 
+    /// @param network the id of the network whose gateway the task queries, or {@link #CONTAINER}
     /// @return whether anything changed
-    boolean put(String endpoint, boolean process, List<String> addresses) {
+    boolean put(String endpoint, String network, List<String> addresses) {
         var settings =
                 new Settings(
-                        process,
+                        network,
                         addresses.stream()
                                 .filter(address ->
                                         !address.contains("/") && Cidr.find(address).isPresent())
                                 .map(InetAddress::ofLiteral)
                                 .toList());
-        return (process || !settings.servers().isEmpty())
-                && !settings.equals(tasks.put(endpoint, settings));
+        return !settings.equals(tasks.put(endpoint, settings));
     }
 
     void forget(String endpoint) {
         tasks.remove(endpoint);
     }
 
-    boolean isProcess(String endpoint) {
-        Settings own = tasks.get(endpoint);
-        return own != null && own.process();
+    /// Whether a local endpoint needs a name server on its network. The proxy joins a network of every routed service, but queries only one.
+    boolean queries(Endpoint endpoint, boolean ingress) {
+        Settings own = tasks.get(endpoint.key().id());
+        if (own == null) {
+            return endpoint.service() == null && !ingress; // a standalone container
+        }
+        return own.network().equals(CONTAINER)
+                ? !ingress
+                : own.network().equals(endpoint.key().network());
     }
 
     @Override
@@ -69,10 +78,7 @@ final class TaskResolvers implements Upstreams {
             for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 List<String> words = List.of(line.split(" "));
                 if (words.size() >= 2 && endpoints.contains(words.getFirst())) {
-                    put(
-                            words.getFirst(),
-                            words.get(1).equals(PROCESS),
-                            words.subList(2, words.size()));
+                    put(words.getFirst(), words.get(1), words.subList(2, words.size()));
                 }
             }
         } catch (IOException e) {
@@ -83,7 +89,7 @@ final class TaskResolvers implements Upstreams {
     void save() {
         var text = new StringBuilder();
         tasks.forEach((task, settings) -> {
-            text.append(task).append(' ').append(settings.process() ? PROCESS : "container");
+            text.append(task).append(' ').append(settings.network());
             settings.servers().forEach(server -> text.append(' ').append(server.getHostAddress()));
             text.append('\n');
         });

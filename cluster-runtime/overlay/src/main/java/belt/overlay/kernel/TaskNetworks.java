@@ -32,8 +32,9 @@ public interface TaskNetworks {
 
     /// Sets the name servers that resolve external names for a task.
     ///
+    /// @param network the id of its first network, whose gateway it queries
     /// @param addresses empty = the node's name servers
-    default void nameServers(String task, List<String> addresses) {}
+    default void nameServers(String task, String network, List<String> addresses) {}
 
     /// Removes a task's namespace and ports; has no effect if they are gone.
     void leave(String task) throws InterruptedException;

@@ -35,12 +35,8 @@ record Dnsmasq(Path directory) {
             StandbyView.Records records)
             throws IOException, InterruptedException {
         createReadable(directory);
-        String config = config(addresses, port, external);
-        Optional<ProcessId> running = find();
-        boolean usable =
-                running.isPresent()
-                        && config.equals(read("config"))
-                        && isCurrent(running.get(), namespace);
+        Optional<ProcessId> running = findUsable(namespace, addresses, port, external);
+        boolean usable = running.isPresent();
         String digest = Sha256.ofText(records.hosts() + records.servers());
         if (usable && digest.equals(read("loaded"))) {
             return false;
@@ -53,11 +49,23 @@ record Dnsmasq(Path directory) {
             running.orElseThrow().signal(SIGHUP);
         } else {
             stop();
-            write("config", config);
+            write("config", config(addresses, port, external));
             Command.of(program.toString(), configOption()).in(namespace).output();
         }
         write("loaded", digest);
         return !usable;
+    }
+
+    /// The process, unless {@link #ensure} has to start one.
+    Optional<ProcessId> findUsable(
+            NetNamespace namespace, List<String> addresses, int port, boolean external)
+            throws IOException {
+        Optional<ProcessId> running = find();
+        return running.isPresent()
+                        && config(addresses, port, external).equals(read("config"))
+                        && isCurrent(running.get(), namespace)
+                ? running
+                : Optional.empty();
     }
 
     private String config(List<String> addresses, int port, boolean external) {

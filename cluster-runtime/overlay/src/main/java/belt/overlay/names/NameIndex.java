@@ -10,6 +10,7 @@ import belt.overlay.table.NetworkTable;
 import belt.overlay.table.Peer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -160,11 +161,18 @@ public final class NameIndex {
                                             each.network().id(),
                                             each.network().spec().name(),
                                             each.partial()))
+                            .sorted(searchOrder(network))
                             .toList(),
                     seen.stream().anyMatch(each -> !each.network().spec().internal()));
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    /// Tasks query the gateway of their first network. The order of updates must not matter, because it differs after a restart.
+    private static Comparator<Scope> searchOrder(String queried) {
+        return Comparator.comparing((Scope each) -> !each.id().equals(queried))
+                .thenComparing(Scope::name);
     }
 
     /// @param id the task's or attachment's id; empty if the address is unknown

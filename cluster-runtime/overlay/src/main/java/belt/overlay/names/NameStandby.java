@@ -3,6 +3,7 @@ package belt.overlay.names;
 import belt.api.NetworkMessage.Endpoint;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.linux.NetNamespace;
 import belt.model.Network;
 import belt.overlay.host.Host;
 import belt.overlay.host.OverlayProblem;
@@ -218,6 +219,9 @@ public final class NameStandby {
         Map<Integer, StandbyView> ports = assignPorts(views.keySet());
         var clients = new TreeMap<Integer, List<String>>();
         ports.forEach((port, view) -> clients.put(port, views.getOrDefault(view, List.of())));
+        if (preferred.contains(network.id()) && !allRunning(network, ports)) {
+            preferred.remove(network.id()); // queries would be lost until the process listens
+        }
         var next =
                 new Installed(
                         new StandbyRules(gateways, clients),
@@ -230,11 +234,10 @@ public final class NameStandby {
                     next.rules().text()
                             + (next.preferred() ? next.rules().handover(warmUp.left()) : ""));
         }
-        Path parent = directory.resolve(network.id());
-        var unused = new HashSet<>(Dnsmasq.list(parent));
+        var unused = new HashSet<>(Dnsmasq.list(directory.resolve(network.id())));
         boolean started = false;
         for (Map.Entry<Integer, StandbyView> entry : ports.entrySet()) {
-            var server = new Dnsmasq(parent.resolve(entry.getKey().toString()));
+            Dnsmasq server = server(network, entry.getKey());
             StandbyView view = entry.getValue();
             started |=
                     server.ensure(
@@ -256,6 +259,24 @@ public final class NameStandby {
             new Dnsmasq(each).remove();
         }
         installed.put(network.id(), next);
+    }
+
+    private Dnsmasq server(Network network, int port) {
+        return new Dnsmasq(directory.resolve(network.id()).resolve(Integer.toString(port)));
+    }
+
+    private boolean allRunning(Network network, Map<Integer, StandbyView> ports)
+            throws IOException {
+        NetNamespace namespace = host.namespace(host.place(network.id()));
+        for (Map.Entry<Integer, StandbyView> entry : ports.entrySet()) {
+            int port = entry.getKey();
+            if (server(network, port)
+                    .findUsable(namespace, gateways(network), port, entry.getValue().external())
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Derived from the view, so that it keeps its process across updates and restarts.

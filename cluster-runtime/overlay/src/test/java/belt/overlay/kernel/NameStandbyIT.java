@@ -294,6 +294,19 @@ class NameStandbyIT {
         }
     }
 
+    @Test
+    void theDaemonAnswersWhileAProcessStarts() throws Exception {
+        Endpoint second = ENDPOINTS.get(2);
+        index.apply(Tables.endpoints(List.of(), List.of(second.key())));
+        standby.update(NameStandbyIT::clients);
+        standby.opening(SHOP);
+        try (NameServer _ = listen()) {
+            index.apply(Tables.endpoints(List.of(second), List.of()));
+            standby.update(NameStandbyIT::clients);
+            assertThat(ask(app, GATEWAY, "outside.test", Type.A, false)).isEqualTo("SERVFAIL []");
+        }
+    }
+
     private List<String> clusterAnswers() throws Exception {
         var answers = new ArrayList<String>();
         for (boolean tcp : List.of(false, true)) {

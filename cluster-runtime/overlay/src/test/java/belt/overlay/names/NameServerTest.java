@@ -168,6 +168,21 @@ class NameServerTest {
     }
 
     @Test
+    void aNameOnTwoNetworksDoesNotDependOnTheOrderOfUpdates() throws IOException {
+        index.apply(
+                update(false, List.of(), List.of(), List.of(service(BACK, "db", List.of("web")))));
+        assertThat(addresses("web")).containsExactly("10.0.1.2");
+
+        index.apply(
+                update(
+                        false,
+                        List.of(),
+                        List.of(task(FRONT, "t-client", "client", true, "127.0.0.1", "client.1.t")),
+                        List.of()));
+        assertThat(addresses("web")).containsExactly("10.0.1.2");
+    }
+
+    @Test
     void aServiceIsItsVirtualAddress() throws IOException {
         assertThat(addresses("web")).containsExactly("10.0.1.2");
         assertThat(addresses("WWW")).containsExactly("10.0.1.2");
