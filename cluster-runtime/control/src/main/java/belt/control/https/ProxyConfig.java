@@ -76,7 +76,6 @@ record ProxyConfig(
 
     /// A task that is to stop gets no new connections for a second before its signal, but requests would still reach it on open ones.
     /// HAProxy cannot limit a connection's age. So six pools take turns for half a second each, and lose their connections in between.
-
     private static String pools(String name, String server, BackendProtocol protocol) {
         var lines = new ArrayList<String>();
         boolean h2 = protocol == BackendProtocol.H2C;

@@ -1,11 +1,13 @@
 package belt.control.https;
 
 import belt.model.Availability;
+import belt.model.NetworkAttachment;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.net.Cidr;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +29,10 @@ record ReplacedProxies(List<Long> expired, boolean draining) {
 
     private static final int MAX_PER_NODE = 16;
 
-    /// Each one holds an address on every routed network, and a default subnet has 253.
     private static final int MAX_PER_CLUSTER = 64;
+
+    /// Each one holds an address on every routed network. Together they get one in this many, so that new tasks still find one.
+    private static final int ADDRESS_SHARE = 4;
 
     static ReplacedProxies of(View view, Instant now) {
         List<Task> newestFirst =
@@ -38,6 +42,7 @@ record ReplacedProxies(List<Long> expired, boolean draining) {
                         .toList();
         var expired = new ArrayList<Long>();
         var kept = new ArrayList<NodeId>();
+        var heldNetworks = new ArrayList<String>();
         boolean draining = false;
         for (Task task : newestFirst) {
             Node node = Optional.ofNullable(task.nodeId()).flatMap(view::node).orElse(null);
@@ -50,14 +55,31 @@ record ReplacedProxies(List<Long> expired, boolean draining) {
                     || now.isBefore(task.meta().updatedAt().plus(drained ? DRAIN_GRACE : GRACE))) {
                 continue;
             }
+            List<String> networks =
+                    task.attachments().stream().map(NetworkAttachment::network).toList();
             if (drained
+                    || networks.stream()
+                            .anyMatch(id ->
+                                    Collections.frequency(heldNetworks, id)
+                                            >= addressLimit(view, id))
                     || kept.size() >= MAX_PER_CLUSTER
                     || Collections.frequency(kept, node.id()) >= MAX_PER_NODE) {
                 expired.add(task.number());
             } else {
                 kept.add(node.id());
+                heldNetworks.addAll(networks);
             }
         }
         return new ReplacedProxies(expired, draining);
+    }
+
+    private static long addressLimit(View view, String network) {
+        return view.network(network).stream()
+                .flatMap(each -> each.subnets().stream())
+                .map(subnet -> Cidr.parse(subnet.addresses()))
+                .filter(range -> !range.isIpv6())
+                .mapToLong(range -> range.size().longValue() / ADDRESS_SHARE)
+                .reduce(Long::sum)
+                .orElse(MAX_PER_CLUSTER);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.Availability;
+import belt.model.NetworkSpec;
 import belt.model.NodeId;
 import belt.model.Task;
 import belt.model.TaskState;
@@ -149,5 +150,34 @@ class ProxyPlacementTest {
         assertThat(replaced()).hasSize(1);
         runWithOpenConnections(Duration.ofSeconds(31));
         assertThat(replaced()).isEmpty();
+    }
+
+    @Test
+    void replacedProxiesDoNotUseUpASmallSubnet() {
+        world.networks.create(
+                new NetworkSpec(
+                        "small",
+                        Map.of(),
+                        NetworkSpec.OVERLAY,
+                        Map.of(),
+                        false,
+                        false,
+                        false,
+                        false,
+                        "",
+                        Map.of(),
+                        List.of(new NetworkSpec.Range("192.0.2.0/28", "", "", Map.of())),
+                        ""));
+        world.services.create(routed("small", "small", "route.1.host=small.test"));
+        world.keepProxy();
+        for (int i = 0; i < 15; i++) {
+            route("more" + i);
+            runWithOpenConnections(Duration.ofDays(1));
+        }
+        runWithOpenConnections(Duration.ofDays(1));
+        assertThat(replaced()).hasSize(4);
+        assertThat(cluster.running(world.proxy().id()))
+                .extracting(Task::specVersion)
+                .containsExactly(world.proxy().specVersion());
     }
 }
