@@ -89,6 +89,11 @@ class JoinScriptTest {
     }
 
     @Test
+    void aMachineWithoutAPackageSourceDoesNotWaitForDnsmasq() {
+        assertThat(script(true, "")).containsSubsequence("join: beltd runs", "have dnsmasq || add");
+    }
+
+    @Test
     void carriesTheOperatorsScript() {
         assertThat(script(false, "#!/bin/sh\necho $HOME >x\n"))
                 .contains("<<'END_OF_OPERATOR'\n#!/bin/sh\necho $HOME >x\nEND_OF_OPERATOR\n");

@@ -105,8 +105,8 @@ record Preflight(Path host) {
         if (DebianPackages.areIn(host)) {
             int before = missing.size();
             packages(missing, BasePackages.REQUIRED);
-            if (missing.size()
-                    > before) { // installed with the others, but never a reason to refuse
+            // installed with the others, but never a reason to refuse
+            if (missing.size() > before) {
                 packages(missing, List.of("dnsmasq-base"));
             }
         } else if (!hasDebootstrap()) {
