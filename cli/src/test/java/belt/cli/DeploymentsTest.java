@@ -9,9 +9,11 @@ import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.operations.data.volume.BackupJob;
+import belt.operations.data.volume.LaterJobs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -85,6 +87,20 @@ class DeploymentsTest {
                 .containsExactly("shop_db", "shop_migrate", "shop_migrate", "shop_web");
         deploy(0, file);
         assertThat(run.out).contains("nothing to do");
+    }
+
+    @Test
+    void aRestoreNamesTheJobsThatCompletedAfterItsSnapshot() throws IOException {
+        nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        deploy(0, "services: {migrate: {image: hello, deploy: {mode: replicated-job}}}");
+        Instant completed = nodes.api().tasks().list(Map.of()).getFirst().status().at();
+        assertThat(LaterJobs.warnings(nodes.api(), "shop", completed)).isEmpty();
+        assertThat(LaterJobs.warnings(nodes.api(), "other", Instant.EPOCH)).isEmpty();
+
+        String warning =
+                LaterJobs.warnings(nodes.api(), "shop", completed.minusSeconds(1)).getFirst();
+        run.belt(0, warning.replaceFirst(".*: belt ", "").split(" "));
+        assertThat(nodes.tasks().all()).hasSize(2);
     }
 
     @Test

@@ -4,12 +4,15 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.VolumeIdentity;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.invocation.Reporter;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,6 +138,11 @@ public final class VolumeRestore {
                                         .orElseGet(() ->
                                                 ClaimedVolume.unclaimed(manager, name, target)))
                         .toList();
+        List<String> laterJobs =
+                LaterJobs.warnings(
+                        manager,
+                        job.stackLabels().getOrDefault(StackLabel.NAME, ""),
+                        oldestSnapshotTime());
         var handover = handovers.create(restored, target);
         var copies = new HashMap<String, VolumeIdentity>();
         try {
@@ -155,6 +163,7 @@ public final class VolumeRestore {
                 discard(copies);
             }
         }
+        laterJobs.forEach(out::warn); // first, because a service may not start without them
         handover.awaitServices();
         return chosenVolumes();
     }
@@ -180,6 +189,14 @@ public final class VolumeRestore {
         return snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(next.id())
                 ? next
                 : handover.nextIdentity(volume, null);
+    }
+
+    private Instant oldestSnapshotTime() {
+        return chosen.values().stream()
+                .flatMap(List::stream)
+                .map(VolumeSnapshot::time)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
     }
 
     private List<String> chosenVolumes() {
