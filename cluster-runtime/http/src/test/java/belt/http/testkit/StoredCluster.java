@@ -173,6 +173,7 @@ public final class StoredCluster implements LocalNode {
                         (_, method, given) ->
                                 switch (method.getName()) {
                                     case "managers" -> Map.of(nodes.getFirst(), true);
+                                    case "problems" -> List.of();
                                     case "isUpToDate" ->
                                             DirtyCheck.upToDate(
                                                     (View) given[0],

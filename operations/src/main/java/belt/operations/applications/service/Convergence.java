@@ -36,7 +36,7 @@ public final class Convergence {
     /// How long the controller of groups may take to begin with machines for tasks that find no node.
     private static final Duration CONTROLLER = Duration.ofSeconds(15);
 
-    private static final Duration USUAL_START = Duration.ofSeconds(1);
+    private static final Duration MAX_QUICK_START = Duration.ofSeconds(1);
 
     private static final Set<TaskState> STARTED =
             Set.of(TaskState.STARTING, TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
@@ -116,7 +116,7 @@ public final class Convergence {
     /// @throws BeltException as {@link #await}
     public void await(Dependency dependency, boolean changed) throws InterruptedException {
         var wait = new Wait(dependency.service(), Instant.MAX);
-        Deadline starting = Deadline.in(USUAL_START);
+        Deadline starting = Deadline.in(MAX_QUICK_START);
         polling.require(
                 dependency.text(),
                 CoreProblem.DEADLINE,
