@@ -7,6 +7,7 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.BuildSource;
+import belt.operations.applications.image.DigestCache;
 import belt.operations.applications.image.ProjectBuilds;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
@@ -40,17 +41,23 @@ public final class ProjectConverter {
 
     private final List<String> notices = new ArrayList<>();
 
-    private ProjectConverter(String stack, Compose compose) {
+    private ProjectConverter(String stack, Compose compose, Environment environment) {
         this.compose = compose;
         this.names = new Namespace(stack, compose);
-        this.sources = new ProjectBuilds(stack, compose.builds());
+        var cache =
+                new DigestCache(
+                        environment.xdg("XDG_CACHE_HOME", ".cache").resolve("digests"),
+                        environment.clock());
+        this.sources =
+                new ProjectBuilds(
+                        stack, compose.builds(), compose.tool() == Tool.COMPOSE ? cache : null);
     }
 
     /// Reads secrets, configs and build contexts.
     ///
     /// @throws BeltException.InvalidInput if one cannot be read, or if the files ask for something that a spec cannot express
     public static StackSpec convert(String stack, Compose compose, Environment environment) {
-        return new ProjectConverter(stack, compose).convert(environment);
+        return new ProjectConverter(stack, compose, environment).convert(environment);
     }
 
     private StackSpec convert(Environment environment) {

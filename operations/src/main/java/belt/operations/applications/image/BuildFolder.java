@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The files of a build context, with their digests. It never includes a build secret, or belt's own directory with the cluster's keys.
 final class BuildFolder {
@@ -36,6 +36,7 @@ final class BuildFolder {
     private final Selection selection;
     private final DockerIgnore ignore;
     private final Set<Path> secrets;
+    private final @Nullable DigestCache cache;
     private final List<ContextEntry> entries = new ArrayList<>();
     private final List<Path> omittedSecrets = new ArrayList<>();
     private final byte[] buffer = new byte[1 << 20];
@@ -44,7 +45,10 @@ final class BuildFolder {
     /// Reads all files.
     ///
     /// @param secrets real paths
-    BuildFolder(Selection selection, Set<Path> secrets) throws IOException {
+    /// @param cache if given, large files count in the digest by their own digests instead of their contents
+    BuildFolder(Selection selection, Set<Path> secrets, @Nullable DigestCache cache)
+            throws IOException {
+        this.cache = cache;
         this.selection = selection;
         this.secrets = secrets;
         this.ignore =
@@ -139,31 +143,31 @@ final class BuildFolder {
             entries.add(new ContextEntry(ContextEntry.Kind.DIRECTORY, name, mode, modified, 0, ""));
         } else if (file.isRegularFile()) {
             note(whole, "file", name, mode + " " + file.size());
-            MessageDigest own = Sha256.algorithm();
-            long size = 0;
-            try (InputStream in = Files.newInputStream(path)) {
-                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                    update(own, whole, count);
-                    size += count;
-                }
+            String content;
+            if (cache != null && file.size() >= DigestCache.MINIMUM_BYTES) {
+                content = cache.digest(path, () -> read(path, _ -> {}));
+                note(whole, "content", name, content);
+            } else {
+                content = read(path, count -> hash(whole, count));
             }
             entries.add(
                     new ContextEntry(
-                            ContextEntry.Kind.FILE,
-                            name,
-                            mode,
-                            modified,
-                            size,
-                            HexFormat.of().formatHex(own.digest())));
+                            ContextEntry.Kind.FILE, name, mode, modified, file.size(), content));
         }
     }
 
-    /// Large files are hashed on two processors.
-    private void update(MessageDigest own, MessageDigest whole, int count) {
-        Executor executor = count == buffer.length ? Thread::startVirtualThread : Runnable::run;
-        var other = CompletableFuture.runAsync(() -> hash(own, count), executor);
-        hash(whole, count);
-        other.join();
+    /// Returns a file's digest.
+    ///
+    /// @param onRead receives the number of bytes in the buffer after each read
+    private String read(Path path, IntConsumer onRead) throws IOException {
+        MessageDigest own = Sha256.algorithm();
+        try (InputStream in = Files.newInputStream(path)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                hash(own, count);
+                onRead.accept(count);
+            }
+        }
+        return HexFormat.of().formatHex(own.digest());
     }
 
     /// Small pieces make the JVM compile the digest with the processor's SHA instructions early.

@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The builds of a compose project and the references between them. As in Compose, a built image is known to the other services by its
 /// service's `image`, by its `tags`, and as `PROJECT-SERVICE`.
 public final class ProjectBuilds {
     private final String project;
+    private final @Nullable DigestCache cache;
     private final Map<String, BuildDefinition> definitions;
     private final Set<Path> secrets = new HashSet<>();
     private final Map<BuildFolder.Selection, BuildFolder> folders = new HashMap<>();
@@ -31,7 +33,10 @@ public final class ProjectBuilds {
     private final List<String> reading = new ArrayList<>();
 
     /// @param definitions by the services' names in the file
-    public ProjectBuilds(String project, Map<String, BuildDefinition> definitions) {
+    /// @param cache changes the tags of images with large files, so stacks, which earlier versions may have built, have none
+    public ProjectBuilds(
+            String project, Map<String, BuildDefinition> definitions, @Nullable DigestCache cache) {
+        this.cache = cache;
         this.project = project;
         this.definitions = new TreeMap<>(definitions);
         for (BuildDefinition definition : definitions.values()) {
@@ -150,7 +155,7 @@ public final class ProjectBuilds {
         var selection = new BuildFolder.Selection(path.toRealPath(), ignoreFile, added);
         BuildFolder folder = folders.get(selection);
         if (folder == null) {
-            folder = new BuildFolder(selection, secrets);
+            folder = new BuildFolder(selection, secrets, cache);
             folders.put(selection, folder);
         }
         return folder;

@@ -44,7 +44,8 @@ class BuildSourceTest {
                                 List.of("a.yaml"),
                                 folder,
                                 SilentEnvironment.of(folder, Map.of(), ""))
-                        .builds());
+                        .builds(),
+                null);
     }
 
     /// @param keys of `build`, besides the context

@@ -45,7 +45,9 @@ class BuildersTest {
                         List.of(),
                         List.of(),
                         true);
-        return new ProjectBuilds("shop", Map.of("web", definition)).find("web", "").orElseThrow();
+        return new ProjectBuilds("shop", Map.of("web", definition), null)
+                .find("web", "")
+                .orElseThrow();
     }
 
     private final Builders mixed =
