@@ -83,6 +83,18 @@ public final class ClusterSettingsClient {
         api.requireSupport(() -> api.post("/belt/v1/keys/secrets"));
     }
 
+    /// Adds the rotation of a key to the history.
+    ///
+    /// @return false if the manager is too old
+    public boolean recordRotation(String key) {
+        try {
+            api.post("/belt/v1/keys/rotations", JsonObject.empty().put(key, "Name"));
+            return true;
+        } catch (BeltException.NotFound _) {
+            return false;
+        }
+    }
+
     /// Gives this manager another key for its log.
     ///
     /// @param active whether it encrypts from now on; every manager must have the key by then

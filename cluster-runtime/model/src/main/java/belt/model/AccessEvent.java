@@ -9,7 +9,8 @@ public enum AccessEvent {
     OPERATOR_RENEWED("operator-renewal"),
     OPERATOR_REVOKED("operator-revocation"),
     BACKUP("backup"),
-    KEY_LOAN("key-loan");
+    KEY_LOAN("key-loan"),
+    KEY_ROTATION("key-rotation");
 
     private final String kind;
 
@@ -17,7 +18,7 @@ public enum AccessEvent {
         this.kind = kind;
     }
 
-    /// @param operator the operator who gains or loses access
+    /// @param operator the operator who gains or loses access, or the rotated key
     public Edit edit(String operator) {
         return new Edit.OfLarge(kind, operator);
     }
@@ -31,6 +32,7 @@ public enum AccessEvent {
             case OPERATOR_CREATED -> "operator " + operator + " created";
             case OPERATOR_RENEWED -> "operator " + operator + " renewed";
             case OPERATOR_REVOKED -> "operator " + operator + " revoked";
+            case KEY_ROTATION -> "keys rotated: " + operator;
             case BACKUP -> "cluster backup downloaded";
             case KEY_LOAN -> "cluster keys lent to " + operator;
         };

@@ -41,6 +41,7 @@ import belt.operations.membership.rolling.StageProgress;
 import belt.operations.membership.rotation.KeyRollout;
 import belt.operations.membership.rotation.KeyRotation;
 import belt.operations.membership.rotation.ManagerKeyRotation;
+import belt.operations.membership.rotation.MonitorRotation;
 import belt.operations.membership.rotation.OperatorCaRotation;
 import belt.operations.membership.rotation.OperatorReissue;
 import belt.operations.membership.rotation.RotationChecks;
@@ -352,13 +353,25 @@ public final class MembershipWiring {
                 case NODE_CA -> managers.rotateNodeCa();
                 case JOIN_TOKENS -> managers.rotateJoinTokens();
                 case SECRETS -> managers.rotateDataKey();
+                case MONITOR -> monitorRotation().run(lock);
                 case HTTPS -> managers.rotateHttpsKeys(rotationProgress().id());
             }
+            managers.record(kind);
         };
     }
 
     public RotationProgress rotationProgress() {
         return new RotationProgress(context.cluster(), context.environment().clock());
+    }
+
+    private MonitorRotation monitorRotation() throws InterruptedException {
+        var applications = new ApplicationsWiring(context);
+        return new MonitorRotation(
+                context.cluster(),
+                applications.monitor(access.apis().manager().client()),
+                applications.stackRun(),
+                applications.convergence(),
+                context.out());
     }
 
     private OperatorReissue operatorReissue() throws InterruptedException {

@@ -127,7 +127,19 @@ public final class SshClient {
     /// @throws BeltException.MissingCredentials if it refuses the login
     /// @throws InterruptedException if the caller was interrupted; no connection stays open
     public SshSession connect(SshTarget target) throws InterruptedException {
-        return connectThroughJumps(target.jump() == null ? logins.route(target) : target);
+        return connectThroughJumps(routed(target));
+    }
+
+    /// Logs in to the target's jump hosts, if it has any, but not to the target. Fails like {@link #connect}.
+    public void checkJumpHosts(SshTarget target) throws InterruptedException {
+        SshTarget jump = routed(target).jump();
+        if (jump != null) {
+            jumpHosts.lease(jump).close();
+        }
+    }
+
+    private SshTarget routed(SshTarget target) {
+        return target.jump() == null ? logins.route(target) : target;
     }
 
     private SshSession connectThroughJumps(SshTarget target) throws InterruptedException {

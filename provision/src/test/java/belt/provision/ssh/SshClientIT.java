@@ -323,6 +323,19 @@ class SshClientIT {
     }
 
     @Test
+    void checksJumpHostsWithoutTheTarget() throws Exception {
+        SshTarget accepting = sshd.target("root");
+        SshTarget refusing = sshd.target("no-such-account");
+
+        sshd.client().checkJumpHosts(refusing);
+        sshd.client().checkJumpHosts(refusing.via(accepting));
+        assertThatThrownBy(() -> sshd.client().checkJumpHosts(accepting.via(refusing)))
+                .isInstanceOfSatisfying(
+                        BeltException.class,
+                        e -> assertThat(e.code()).isEqualTo(SshProblem.AUTH_REFUSED));
+    }
+
+    @Test
     void namesTheRungThatDoesNotHold() throws Exception {
         int port;
         var client =

@@ -99,7 +99,7 @@ final class OperatorRevoke implements Command {
         if (revocation.coversAdmin() && call.cluster().read(MonitorStack.PASSWORD).isPresent()) {
             call.out()
                     .warn(
-                            "admins know the monitor's passwords; change them in Grafana, and in InfluxDB if you use it");
+                            "admins know the monitor's passwords; replace them with: belt cluster rotate-keys monitor");
         }
         return Execution.of(call, changes)
                 .run(() -> {

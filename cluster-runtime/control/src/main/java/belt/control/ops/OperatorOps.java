@@ -144,6 +144,11 @@ public final class OperatorOps {
         }
     }
 
+    /// Records that the current author has rotated a key.
+    public void recordRotation(String key) {
+        change(known -> new Change(known, AccessEvent.KEY_ROTATION.edit(key)));
+    }
+
     /// A backup only counts as repeated if nothing has changed since the previous one.
     private boolean isRepeated(AccessEvent event, Edit entry) {
         Instant since = clock.instant().minus(REPEAT_WINDOW);

@@ -165,6 +165,11 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
+    public void recordRotation(String key) {
+        operators.recordRotation(key);
+    }
+
+    @Override
     public List<ClusterProblem> problems() {
         return role.leader().map(leader -> leader.health().problems()).orElse(List.of());
     }

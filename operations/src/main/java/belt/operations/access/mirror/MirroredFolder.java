@@ -124,6 +124,13 @@ public final class MirroredFolder {
                         .isPresent();
     }
 
+    /// Whether the folder's SSH key or operator CA was rotated after this copy was made.
+    public boolean predatesRotation(ClusterState folder) {
+        return Entries.CLUSTER_KEYS.stream()
+                .flatMap(file -> findFile(file).stream())
+                .anyMatch(RetiredKeys.of(folder)::contains);
+    }
+
     /// The content of a file that is mirrored as a whole.
     public Optional<String> findFile(String file) {
         return Optional.ofNullable(entries.get(file));

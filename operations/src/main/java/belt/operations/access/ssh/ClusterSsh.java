@@ -1,10 +1,10 @@
 package belt.operations.access.ssh;
 
 import belt.operations.workspace.cluster.MachineHostKeys;
+import belt.operations.workspace.cluster.StagedKeys;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
-import belt.provision.ssh.Logins;
 import belt.provision.ssh.Patience;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SudoPasswords;
@@ -14,13 +14,10 @@ import belt.provision.ssh.hostkey.KnownHosts;
 import belt.provision.ssh.key.KeyPassphrases;
 import belt.provision.ssh.key.SshIdentity;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// How to log in to a cluster's machines.
 public final class ClusterSsh {
@@ -86,29 +83,17 @@ public final class ClusterSsh {
                 sudoPasswords);
     }
 
-    /// A client that tests keys: it offers machines no others. Jump hosts are offered them in place of the cluster's key.
+    /// A client that tests keys: it offers machines no others. Jump hosts are offered them in place of the cluster's old key.
     ///
     /// @param keys by the name of a machine or jump host
     public SshClient probe(Collection<Machine> machines, Function<String, List<SshIdentity>> keys) {
-        Logins usual = credentials.logins(machines, List.of());
-        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         var logins =
-                new Logins() {
-                    @Override
-                    public SshTarget route(SshTarget target) {
-                        return usual.route(target);
-                    }
-
-                    @Override
-                    public List<SshIdentity> identities(SshTarget target) {
-                        var offered = new ArrayList<>(keys.apply(target.node()));
-                        if (!names.contains(target.node())) {
-                            offered.addAll(usual.identities(target));
-                            offered.remove(SshIdentity.keyFile(cluster.sshKey()));
-                        }
-                        return offered;
-                    }
-                };
+                new ProbeLogins(
+                        credentials.logins(machines, List.of()),
+                        keys,
+                        StagedKeys.ssh(cluster).isActivated()
+                                ? List.of()
+                                : List.of(SshIdentity.keyFile(cluster.sshKey())));
         return new SshClient(
                 new SshClient.Settings(
                         List.of(), knownHosts(), FirstContact.never(), CONNECT, patience),

@@ -5,6 +5,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.model.ServiceSpec;
 import belt.operations.access.operator.MonitorCertificate;
 import belt.operations.access.operator.OperatorRegistry;
 import belt.operations.applications.compose.ComposeReader;
@@ -18,6 +19,7 @@ import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.SecretWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,12 +29,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
-/// Its random passwords are made once and kept in the cluster's folder.
+/// Its random passwords are kept in the cluster's folder.
 public final class MonitorStack {
     /// The stack's name.
     public static final String NAME = "monitor";
@@ -54,6 +59,13 @@ public final class MonitorStack {
 
     private static final String WRITE = ":8086/write?db=telegraf&u=belt_writer&p=";
     private static final String WRITER = "monitor/influxdb-writer";
+    private static final String READER = "monitor/influxdb-reader";
+
+    /// Identifies the latest rotation of the passwords; absent before the first one.
+    private static final String ROTATION = "monitor/rotation";
+
+    private static final String ROTATED_COMPOSE = "examples/monitor/rotated.yaml";
+    private static final String PASSWORD_SECRET = "monitor_password_[0-9a-f]{12}";
     private static final String ON_NODE = "node.hostname == ";
     private static final int MANAGERS = 3;
     private static final int PASSWORD_BYTES = 12;
@@ -90,14 +102,21 @@ public final class MonitorStack {
         values.put("BELT_MONITOR_PASSWORD", kept(PASSWORD, password()));
         values.put("BELT_MONITOR_NODE", node);
         values.put("BELT_MONITOR_PORT", Integer.toString(port));
-        values.put("BELT_MONITOR_DIGEST", digest(compose, values));
+        var files = new ArrayList<>(List.of(compose));
+        cluster.read(ROTATION)
+                .ifPresent(id -> {
+                    values.put("BELT_MONITOR_ROTATION", Sha256.ofText(id));
+                    files.add(environment.home().resolve(ROTATED_COMPOSE));
+                });
+        values.put("BELT_MONITOR_DIGEST", digest(files, values));
         Environment filled = environment;
         for (Map.Entry<String, String> each : values.entrySet()) {
             filled = filled.with(each.getKey(), each.getValue());
         }
         return ProjectConverter.convert(
                 NAME,
-                ComposeReader.read(List.of(compose.toString()), filled.directory(), filled),
+                ComposeReader.read(
+                        files.stream().map(Path::toString).toList(), filled.directory(), filled),
                 filled);
     }
 
@@ -119,14 +138,40 @@ public final class MonitorStack {
     }
 
     /// The arguments of `belt monitor up`.
-    public record Location(String node, int port) {}
+    public record Location(Database database, String node, int port) {}
 
     /// Where the stack is deployed; empty unless it has Prometheus.
     public Optional<Location> findPrometheus() {
+        return findLocation().filter(found -> found.database() == Database.PROMETHEUS);
+    }
+
+    /// Whether `belt monitor up` has deployed the stack. Users can have their own stack with the same name.
+    public boolean isDeployed() {
+        return findGrafana().isPresent();
+    }
+
+    private Optional<ServiceSpec> findGrafana() {
         return manager.services()
-                .find(NAME + "_prometheus")
-                .flatMap(_ -> manager.services().find(NAME + "_grafana"))
+                .find(NAME + "_grafana")
                 .map(ServiceSummary::spec)
+                .filter(spec ->
+                        spec.container().secrets().stream()
+                                .anyMatch(secret -> secret.name().matches(PASSWORD_SECRET)));
+    }
+
+    /// Empty if the stack is not deployed, or has lost its database, placement or port.
+    public Optional<Location> findLocation() {
+        return Stream.of(Database.values())
+                .filter(each ->
+                        manager.services()
+                                .find(NAME + "_" + each.name().toLowerCase(Locale.ROOT))
+                                .isPresent())
+                .findFirst()
+                .flatMap(this::findLocation);
+    }
+
+    private Optional<Location> findLocation(Database database) {
+        return findGrafana()
                 .flatMap(grafana ->
                         grafana.task().placement().constraints().stream()
                                 .filter(each -> each.startsWith(ON_NODE))
@@ -135,14 +180,34 @@ public final class MonitorStack {
                                                 .flatMap(endpoint -> endpoint.ports().stream())
                                                 .map(port ->
                                                         new Location(
+                                                                database,
                                                                 each.substring(ON_NODE.length()),
                                                                 port.published())))
                                 .findFirst());
     }
 
-    /// The steps that give Prometheus a usable certificate and the current CA.
+    /// The steps that deploy the current passwords, a usable certificate and the current CA.
     public StackPlan redeployment(Location location) {
-        return plan(spec(Database.PROMETHEUS, location.node(), location.port()));
+        return plan(spec(location.database(), location.node(), location.port()));
+    }
+
+    /// Generates new passwords for the next deployment. The caller holds the cluster's lock.
+    public void replacePasswords() {
+        for (String file : List.of(PASSWORD, READER, WRITER, ROTATION)) {
+            cluster.writePrivate(file, password().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /// Gives the leader the current password, if it sends its metrics to this stack.
+    public void updatePushPassword() {
+        var address = new PushAddress(manager);
+        if (address.shown().equals(SecretWords.redacted(pushUrl()))) {
+            address.set(manager, pushUrl());
+        }
+    }
+
+    private String pushUrl() {
+        return "http://127.0.0.1" + WRITE + kept(WRITER, password());
     }
 
     /// The steps that remove everything but the volumes.
@@ -179,8 +244,7 @@ public final class MonitorStack {
         if (database == Database.PROMETHEUS) {
             return pushWithout();
         }
-        return Optional.of("http://127.0.0.1" + WRITE + kept(WRITER, password()))
-                .filter(url -> !new PushAddress(manager).isLike(url));
+        return Optional.of(pushUrl()).filter(url -> !new PushAddress(manager).isLike(url));
     }
 
     /// The same without the stack. An address that the operator has set stays.
@@ -193,7 +257,7 @@ public final class MonitorStack {
     private Map<String, String> forInfluxDb() {
         var values = new LinkedHashMap<String, String>();
         values.put("BELT_MONITOR_WRITER", kept(WRITER, password()));
-        values.put("BELT_MONITOR_READER", kept("monitor/influxdb-reader", password()));
+        values.put("BELT_MONITOR_READER", kept(READER, password()));
         return values;
     }
 
@@ -240,9 +304,10 @@ public final class MonitorStack {
                 .toList();
     }
 
-    private static String digest(Path compose, Map<String, String> values) {
-        String dashboard = text(compose.resolveSibling("dashboard.json"));
-        return Sha256.ofText(text(compose) + dashboard + values).substring(0, 12);
+    private static String digest(List<Path> files, Map<String, String> values) {
+        String compose = files.stream().map(MonitorStack::text).collect(Collectors.joining());
+        String dashboard = text(files.getFirst().resolveSibling("dashboard.json"));
+        return Sha256.ofText(compose + dashboard + values).substring(0, 12);
     }
 
     private static String text(Path file) {

@@ -98,14 +98,16 @@ public final class ClusterBackup {
         ClusterClient client = apis.of(machine);
         Secret passphrase = passphrases.of(backup);
         byte[] state = backup.state(passphrase);
-        boolean ownFolder =
-                backup.folder(passphrase)
-                        .map(packed -> MirroredFolder.unpack(packed).hasCaOf(cluster))
-                        .orElse(true);
+        Optional<MirroredFolder> saved = backup.folder(passphrase).map(MirroredFolder::unpack);
+        boolean ownFolder = saved.map(copy -> copy.hasCaOf(cluster)).orElse(true);
         managerRules.addFirst(machine);
         String id = client.cluster().restore(state, trial || !ownFolder);
         apis.recordNodes(Map.of(machine, id));
         takeOverRecords(client, id);
+        if (saved.filter(copy -> copy.predatesRotation(cluster)).isPresent()) {
+            out.warn(
+                    "the backup predates a key rotation, so the old node CA, join tokens and list of operators are back; check the operators, then run: belt cluster rotate-keys");
+        }
         client.cluster()
                 .findTrial()
                 .ifPresentOrElse(

@@ -20,6 +20,7 @@ public enum KeyKind {
     NODE_CA("generate a new CA for the nodes' certificates"),
     JOIN_TOKENS("replace the worker and manager join tokens"),
     SECRETS("encrypt secrets and configs with a new key"),
+    MONITOR("replace the passwords of Grafana and InfluxDB, and restart the monitor"),
     HTTPS("replace the ACME account key and the keys of issued certificates");
 
     private final String effect;
@@ -58,6 +59,6 @@ public enum KeyKind {
 
     /// Whether the rotation takes the cluster's lock itself where needed. A wait for nodes or a CA must not block their repair.
     boolean locksItself() {
-        return this == OPERATORS || this == NODE_CA || this == HTTPS;
+        return this == OPERATORS || this == NODE_CA || this == MONITOR || this == HTTPS;
     }
 }

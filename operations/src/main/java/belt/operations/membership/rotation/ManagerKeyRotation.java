@@ -105,4 +105,16 @@ public final class ManagerKeyRotation {
                     return status.pending().isEmpty();
                 });
     }
+
+    /// Adds the rotation of any key to the managers' history.
+    public void record(KeyKind kind) throws InterruptedException {
+        apis.changeThroughElections(
+                "the rotation is in the history",
+                manager -> {
+                    if (!manager.cluster().recordRotation(kind.word())) {
+                        out.warnOnce(
+                                "the managers are too old to record the rotation in their history");
+                    }
+                });
+    }
 }

@@ -3,6 +3,7 @@ package belt.operations.membership.rotation;
 import belt.client.ClusterClient;
 import belt.client.OperatorSummary;
 import belt.operations.access.operator.Operators;
+import belt.operations.access.ssh.AdminKeys;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Reporter;
@@ -17,7 +18,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Replaces the credentials of operators and of the monitor, because the owner's folder has copies of them.
 public final class OperatorReissue {
@@ -77,8 +80,27 @@ public final class OperatorReissue {
                             + ") needs this new folder: "
                             + folder);
         }
+        lock.run(this::dropUnlistedKeys);
         operators.revoke(old, lock);
         lock.run(this::reissueMonitor);
+    }
+
+    /// A restored cluster does not list the admins that were created after its backup, but machines still accept their SSH keys.
+    private void dropUnlistedKeys() {
+        Set<String> listed =
+                manager.operators().list().stream()
+                        .map(OperatorSummary::serial)
+                        .collect(Collectors.toSet());
+        var keys = new AdminKeys(cluster);
+        for (AdminKeys.Key key : keys.all()) {
+            if (!listed.contains(key.serial())) {
+                out.warn(
+                        "removing an SSH key of operator "
+                                + key.operator()
+                                + ", whose certificate the cluster does not list");
+                keys.remove(List.of(key.serial()));
+            }
+        }
     }
 
     private void reissueMonitor() throws InterruptedException {
@@ -86,10 +108,6 @@ public final class OperatorReissue {
         Optional<MonitorStack.Location> prometheus = monitor.findPrometheus();
         if (prometheus.isPresent()) {
             monitor.redeployment(prometheus.get()).execute(stackRun);
-        }
-        if (cluster.read(MonitorStack.PASSWORD).isPresent()) {
-            out.warn(
-                    "the monitor's passwords are not rotated; change them in Grafana, and in InfluxDB if you use it");
         }
     }
 }

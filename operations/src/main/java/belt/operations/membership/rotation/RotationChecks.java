@@ -17,6 +17,7 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 
@@ -42,15 +43,59 @@ public final class RotationChecks {
         ClusterSummary settings = manager.cluster().inspect();
         requireCurrentFolder(kinds);
         MachineNodes nodes = apis.machineNodes(manager.nodes().list());
+        if (settings.spec().autoLockManagers()
+                && (kinds.contains(KeyKind.LOG) || kinds.contains(KeyKind.NODE_CA))) {
+            requireUnlocked(nodes);
+        }
         for (NodeSummary node : nodes.all()) {
             if (!node.waits()) {
                 requireReady(kinds, node, nodes.findMachine(node).isPresent());
             }
         }
+        warnOfImportedMachines(kinds);
         if (kinds.contains(KeyKind.LOG) && settings.spec().autoLockManagers()) {
             out.warn(
-                    "the unlock key is not replaced; run belt docker swarm unlock-key --rotate and store the new one");
+                    "the unlock key is not replaced; afterwards, run belt docker swarm unlock-key --rotate and store the new one");
         }
+    }
+
+    private void requireUnlocked(MachineNodes nodes) throws InterruptedException {
+        List<Machine> managers =
+                nodes.all().stream()
+                        .filter(NodeSummary::manager)
+                        .flatMap(node -> nodes.findMachine(node).stream())
+                        .toList();
+        for (Apis.Reached reached : apis.answering(managers)) {
+            if (reached.standing().locked()) {
+                String name = reached.machine().name();
+                throw blocked("manager " + name + " is locked and would keep the old keys")
+                        .withRemedy("belt --host " + name + " docker swarm unlock");
+            }
+        }
+    }
+
+    private void warnOfImportedMachines(Set<KeyKind> kinds) {
+        List<String> withKey = importedWith("id_rsa");
+        if (kinds.contains(KeyKind.SSH) && !withKey.isEmpty()) {
+            out.warn(
+                    "the SSH keys imported from Docker Machine will be removed from "
+                            + Risks.named(withKey)
+                            + ", even if you also use them outside belt");
+        }
+        List<String> engines = importedWith("key.pem");
+        if (kinds.contains(KeyKind.OPERATOR_CA) && !engines.isEmpty()) {
+            out.warn(
+                    "Docker Machine's certificates are not rotated: old copies of this folder can use the engines of "
+                            + Risks.named(engines)
+                            + " until they are provisioned");
+        }
+    }
+
+    private List<String> importedWith(String file) {
+        return cluster.inventory().machines().stream()
+                .map(Machine::name)
+                .filter(name -> Files.exists(cluster.imported(name).resolve(file)))
+                .toList();
     }
 
     private void requireReady(Set<KeyKind> kinds, NodeSummary node, boolean inInventory) {

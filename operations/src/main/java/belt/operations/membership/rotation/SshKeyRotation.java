@@ -72,16 +72,19 @@ public final class SshKeyRotation {
         rollout.onAll(
                 machines,
                 "did not receive the new SSH key",
-                (machine, session) -> {
-                    edit(session, "add", machine, next);
+                (machine, session) -> edit(session, "add", machine, next));
+        // A separate round, because one machine can be the jump host of another.
+        rollout.onAll(
+                machines,
+                "do not accept the new SSH key",
+                (machine, _) -> {
                     if (!accepts(withNew, machine)) {
+                        requireJumpHosts(withNew, machine, next);
                         if (accepts(withOld, machine)) {
                             throw RotationChecks.blocked(
-                                            machine.name()
-                                                    + " accepts the old SSH key but not the new one")
-                                    .withDetail(
-                                            "its SSH server or jump host has the old key in a place that belt does not edit; add this key there: "
-                                                    + next.publicText().strip());
+                                    machine.name()
+                                            + " accepts the old SSH key from a place that belt does not edit; add this key there: "
+                                            + next.publicText().strip());
                         }
                         ownKey.add(machine.name());
                     }
@@ -89,6 +92,14 @@ public final class SshKeyRotation {
         staged.activate();
         rollout.awaitMirror(staged);
         rollout.restartAutoscaler();
+        removeOldKeys(machines, next, ownKey);
+        removeFromProviders();
+    }
+
+    /// @param ownKey the machines that accept neither the old nor the new key
+    private void removeOldKeys(List<Machine> machines, StagedKeys.Pair next, Set<String> ownKey)
+            throws InterruptedException {
+        SshClient withOld = ssh.probe(machines, this::oldIdentities);
         SshClient client = ssh.client(machines);
         rollout.onAll(
                 machines,
@@ -111,7 +122,6 @@ public final class SshKeyRotation {
                     "your own SSH key, which belt does not rotate, is used for "
                             + Risks.named(ownKey.stream().sorted().toList()));
         }
-        removeFromProviders();
     }
 
     private StagedKeys.Pair generate() {
@@ -154,6 +164,20 @@ public final class SshKeyRotation {
         session.require(
                 "edit authorized_keys",
                 RemoteCommand.of(ALL_ACCOUNTS.with("edit", edit.text()).text()).root());
+    }
+
+    /// A jump host can depend on the old key even if the machine behind it does not.
+    private static void requireJumpHosts(SshClient withNew, Machine machine, StagedKeys.Pair next)
+            throws InterruptedException {
+        try {
+            withNew.checkJumpHosts(ClusterSsh.target(machine));
+        } catch (BeltException e) {
+            if (e.code() != SshProblem.AUTH_REFUSED) {
+                throw e;
+            }
+            throw RotationChecks.blocked(
+                    e.getMessage() + "; add this key there: " + next.publicText().strip());
+        }
     }
 
     private static boolean accepts(SshClient client, Machine machine) throws InterruptedException {

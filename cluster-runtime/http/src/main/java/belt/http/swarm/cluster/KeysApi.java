@@ -6,6 +6,7 @@ import belt.http.server.Router;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
+import belt.spec.ApiError;
 import belt.spec.json.Fields;
 import java.io.IOException;
 
@@ -23,6 +24,10 @@ public final class KeysApi {
         router.on("POST", "/belt/v1/keys/log", (exchange, _) -> addLogKey(exchange))
                 .on(
                         "POST",
+                        "/belt/v1/keys/rotations",
+                        gate.onLeader((exchange, _, cluster) -> recordRotation(exchange, cluster)))
+                .on(
+                        "POST",
                         "/belt/v1/keys/secrets",
                         gate.onLeader((exchange, _, cluster) -> {
                             exchange.mayBeSilent();
@@ -37,5 +42,16 @@ public final class KeysApi {
         exchange.mayBeSilent();
         boolean encrypted = local.addLogKey(Secret.of(body.text("Key")), body.flag("Active"));
         exchange.json(200, json -> json.object(o -> o.flag("Encrypted", encrypted)));
+    }
+
+    /// The client reports each rotation, because managers take no part in some of them.
+    private static void recordRotation(Exchange exchange, LocalNode.Standing.Leading cluster)
+            throws IOException, InterruptedException {
+        String name = Requests.body(exchange).text("Name");
+        if (!name.matches("[a-z-]{1,32}")) {
+            throw ApiError.badRequest("Name must be 1 to 32 lowercase letters or hyphens");
+        }
+        cluster.control().recordRotation(name);
+        exchange.empty(200);
     }
 }

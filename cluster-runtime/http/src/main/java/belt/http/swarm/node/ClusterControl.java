@@ -95,6 +95,9 @@ public interface ClusterControl {
     /// Encrypts all secrets, configs and resources with a new key.
     void rotateDataKey();
 
+    /// Adds the rotation of a key to the history.
+    void recordRotation(String key);
+
     /// Replaces a node's spec.
     ///
     /// @param version the version that the client saw
