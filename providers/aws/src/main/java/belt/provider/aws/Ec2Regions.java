@@ -1,5 +1,7 @@
 package belt.provider.aws;
 
+import belt.core.BeltException;
+import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
 import belt.provider.aws.api.Ec2Failures;
 import belt.provider.aws.api.Ec2Region;
@@ -50,6 +52,13 @@ final class Ec2Regions implements AutoCloseable {
     }
 
     private Ec2Client client(String region) {
+        // The region becomes part of the host name, and may come from another operator.
+        if (!region.matches("[\\w-]+")) {
+            throw new BeltException.InvalidInput(
+                            ProviderProblem.UNKNOWN_REGION,
+                            "'" + region + "' is not a valid AWS region")
+                    .withDetail("a region has a name such as eu-central-1");
+        }
         Ec2ClientBuilder builder =
                 Ec2Client.builder()
                         .region(Region.of(region))
