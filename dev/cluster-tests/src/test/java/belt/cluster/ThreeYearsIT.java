@@ -104,7 +104,10 @@ class ThreeYearsIT extends SharedCluster {
         ok(
                 "(. clock/clock.sh; exec \"$CLONE/belt\" cluster autoscale) >autoscaler.log 2>&1 & echo $! >autoscaler.pid");
         await("belt why pool | grep -c 'no controller runs'", "0");
+        ok("cp .belt/aging/certs/cert.pem previous.pem");
         jumpTo(1_250);
+        // Any command would renew the certificate, so none runs until the autoscaler has.
+        await("cmp -s .belt/aging/certs/cert.pem previous.pem || echo renewed", "renewed");
         awaitWorking(1_250);
         await("belt cert status | grep -cE 'server.*7(29|30) days'", "4");
         await(SERIAL, "(?!" + Pattern.quote(serial) + ").+");

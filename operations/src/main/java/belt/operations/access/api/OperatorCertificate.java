@@ -3,8 +3,11 @@ package belt.operations.access.api;
 import belt.client.Credentials;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.model.group.GroupLabels;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
+import belt.pki.CertificateRejected;
+import belt.pki.Operator;
 import belt.pki.Validity;
 import belt.pki.curve.QuickCurve;
 import java.io.IOException;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The certificate with which the operator calls the nodes' APIs. Thread-safe: the object's lock guards the cached credentials.
 public final class OperatorCertificate {
+    /// A file lock excludes only other processes, and one process has several instances.
+    private static final Object RENEWAL = new Object();
+
     private final ClusterState cluster;
     private final InstantSource clock;
     private @Nullable Credentials credentials;
@@ -71,16 +77,29 @@ public final class OperatorCertificate {
             return old == null ? Credentials.read(cluster.certificates()) : old;
         }
         var keys = new ClusterKeys(cluster, clock);
-        String user = System.getProperty("user.name", "operator");
+        String user =
+                old != null && isAutoscaler(old)
+                        ? GroupLabels.SERVICE
+                        : System.getProperty("user.name", "operator");
         if (!cluster.access().writes()) {
             return keys.withPassingCertificate(user, Credentials::read);
         }
-        if (old == null) {
-            keys.ensureClientCertificate(user);
-        } else {
-            renewExclusively(keys, user);
+        synchronized (RENEWAL) {
+            if (old == null) {
+                keys.ensureClientCertificate(user);
+            } else {
+                renewExclusively(keys, user);
+            }
+            return Credentials.read(cluster.certificates());
         }
-        return Credentials.read(cluster.certificates());
+    }
+
+    private static boolean isAutoscaler(Credentials credentials) {
+        try {
+            return Operator.of(credentials.certificate()).name().equals(GroupLabels.SERVICE);
+        } catch (CertificateRejected _) {
+            return false;
+        }
     }
 
     /// The autoscaler and a command may renew at the same time, and must not mix their keys and certificates.
