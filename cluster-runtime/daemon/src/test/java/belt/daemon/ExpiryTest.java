@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +151,55 @@ class ExpiryTest {
                         .isNotEmpty()
                         .allMatch(file -> !file.meta().createdAt().isAfter(aging.clock.instant()));
             }
+        }
+    }
+
+    /// These are the steps of `belt repair` for a manager that the quorum depends on.
+    @Test
+    @Tag("full")
+    void aRefusedManagerCanBeDemotedAndJoinAgain() throws IOException {
+        try (var aging = new AgingCluster(2, 0)) {
+            TestCluster cluster = aging.cluster;
+            var snapshots = new HashMap<Path, String>();
+            for (TestNode node : cluster.nodes()) {
+                Path file = node.config().stateDir().resolve("certificates/swarm-node.pem");
+                snapshots.put(file, Files.readString(file));
+            }
+            aging.advance(61);
+            aging.awaitRenewed();
+            Await.until(
+                    "both renewals are recorded",
+                    () ->
+                            cluster.store()
+                                            .read(view ->
+                                                    view.resources(NodeCertificate.KIND).size())
+                                    == 2);
+            aging.powerOffFor(400);
+            for (var each : snapshots.entrySet()) {
+                Files.writeString(each.getKey(), each.getValue());
+            }
+            cluster.nodes().forEach(TestNode::start);
+            TestNode leader = cluster.leader();
+            cluster.awaitState(leader, "ready");
+            TestNode refused =
+                    cluster.nodes().stream()
+                            .filter(node -> !node.equals(leader))
+                            .findFirst()
+                            .orElseThrow();
+            String id = refused.id();
+
+            leader.api().nodes().change(id, spec -> spec.withRole(Role.WORKER));
+            Await.until("it is demoted", () -> !leader.api().nodes().require(id).manager());
+            refused.api().membership().leave(true);
+            refused.api()
+                    .membership()
+                    .join(
+                            List.of(leader.address() + ":" + leader.config().clusterPort()),
+                            leader.api().cluster().tokens().manager(),
+                            "");
+
+            aging.awaitRenewed();
+            assertThat(refused.id()).isEqualTo(id);
         }
     }
 

@@ -145,7 +145,12 @@ public final class MembershipWiring {
 
     public ExpiredNodes expiredNodes(Progress progress) {
         return new ExpiredNodes(
-                access.certificates(), access.apis(), joiner(), access.polling(), progress);
+                access.certificates(),
+                access.apis(),
+                joiner(),
+                nodeChanges(),
+                access.polling(),
+                progress);
     }
 
     public NodeChanges nodeChanges() {

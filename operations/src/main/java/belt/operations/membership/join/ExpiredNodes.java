@@ -9,9 +9,11 @@ import belt.model.Availability;
 import belt.model.Role;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
 import belt.operations.access.api.Polling;
 import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.access.certificate.CertificateStatus;
+import belt.operations.membership.member.NodeChanges;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -25,6 +27,7 @@ public record ExpiredNodes(
         CertificateInspector certificates,
         Apis apis,
         Joiner joiner,
+        NodeChanges changes,
         Polling polling,
         Progress progress) {
     /// How long nodes get to recover by themselves once there is a leader. They try every five seconds.
@@ -64,11 +67,9 @@ public record ExpiredNodes(
     private void rejoin(Machine machine) throws InterruptedException {
         Apis.Reached manager = apis.manager();
         String id = apis.of(machine).system().node().id();
+        List<NodeSummary> nodes = manager.client().nodes().list();
         NodeSummary node =
-                manager.client().nodes().list().stream()
-                        .filter(each -> each.id().equals(id))
-                        .findFirst()
-                        .orElse(null);
+                nodes.stream().filter(each -> each.id().equals(id)).findFirst().orElse(null);
         if (node == null
                 || node.ready()) { // a removed node stays out, and a connected one needs nothing
             return;
@@ -76,6 +77,10 @@ public record ExpiredNodes(
         boolean asManager = node.role() == Role.MANAGER;
         progress.note(
                 machine.name() + " joins again: the leader does not renew its expired certificate");
+        // An expired manager still votes, and cannot tell the leader that it leaves.
+        if (!Managers.of(apis.machineNodes(nodes)).vital(List.of(machine.name())).isEmpty()) {
+            changes.setRole(id, false);
+        }
         apis.of(machine).membership().leave(true);
         try {
             OutcomeSummary.require(
