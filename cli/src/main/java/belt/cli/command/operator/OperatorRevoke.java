@@ -121,6 +121,9 @@ final class OperatorRevoke implements Command {
                         }
                     }
                     call.out().result(Result.of("operator", name, "revoked"), name);
+                    if (revocation.coversAdmin()) {
+                        call.out().next("belt cluster rotate-keys");
+                    }
                 });
     }
 

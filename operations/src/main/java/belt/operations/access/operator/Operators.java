@@ -304,8 +304,12 @@ public final class Operators {
     public void revoke(X509Certificate certificate, String user, Exclusive lock)
             throws InterruptedException {
         try {
-            manager.operators()
-                    .add(registry.describe(certificate, Operator.of(certificate), clock.instant()));
+            Operator operator = Operator.of(certificate);
+            manager.operators().add(registry.describe(certificate, operator, clock.instant()));
+            if (operator.role() == OperatorRole.ADMIN) {
+                out.warn(
+                        "this certificate could download the cluster's keys; a copy works until you run belt cluster rotate-keys");
+            }
         } catch (CertificateRejected e) {
             throw new BeltException.Bug("a certificate that was read is not an operator's", e);
         }
