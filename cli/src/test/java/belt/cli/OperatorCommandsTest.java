@@ -99,6 +99,7 @@ class OperatorCommandsTest {
         Files.copy(own.resolve("cert.pem"), copy);
 
         owner.belt(0, "operator", "revoke", "--certificate", "copy/cert.pem");
+        assertThat(owner.err).contains("belt cluster rotate-keys");
 
         assertThat(own.resolve("cert.pem")).content().isNotEqualTo(Files.readString(copy));
         owner.belt(0, "node", "ls");
@@ -154,7 +155,11 @@ class OperatorCommandsTest {
 
         owner.belt(0, "operator", "revoke", "ada", "--keep", "ci");
         assertThat(owner.err)
-                .contains("bob, eve", "ci stays valid", "ada received the cluster's keys");
+                .contains(
+                        "bob, eve",
+                        "ci stays valid",
+                        "ada received the cluster's keys",
+                        "next: belt cluster rotate-keys");
         List.of(ada, bob, eve).forEach(each -> each.belt(4, "node", "ls"));
         ci.belt(0, "node", "ls");
 
@@ -256,7 +261,13 @@ class OperatorCommandsTest {
             assertThat(owner.err).contains("digitalocean.api-url=" + foreign.endpoint());
             assertThat(foreign.calls()).isEmpty();
 
-            owner.belt(0, "cluster", "update", "--accept-shared", "-y");
+            owner.belt(
+                    0,
+                    "cluster",
+                    "update",
+                    "--accept-shared",
+                    "-y",
+                    "digitalocean.api-url=" + foreign.endpoint());
             owner.belt(0, "create", "s-1vcpu-1gb", "web", "--bare", "--plan");
             assertThat(foreign.calls()).isNotEmpty();
         }
@@ -269,9 +280,35 @@ class OperatorCommandsTest {
         Files.createSymbolicLink(
                 folder.resolve(".belt/demo/operators/ci/.belt/demo/fake"), machines);
         for (String line : List.of("rm node1", "stop node1", "create 512mb web --bare")) {
-            ci.belt(4, (line + " -y --accept-risk data-loss,lose-quorum").split(" "));
+            ci.belt(
+                    line.startsWith("create") ? 2 : 4,
+                    (line + " -y --accept-risk data-loss,lose-quorum").split(" "));
             assertThat(ci.err).contains("needs the role admin");
         }
         assertThat(machines.resolve("node1")).content().startsWith("active");
+    }
+
+    @Test
+    void commandsThatNeedTheCaKeepTheirReleasedCodes() {
+        BeltRun ci = operator("ci", "deploy");
+        ci.belt(2, "operator", "create", "bob", "--role", "read");
+        assertThat(ci.err).contains("operator.no-ca", "needs the role admin");
+
+        owner.belt(0, "operator", "renew", "ci", "--days", "10");
+        ci.belt(2, "cert", "renew", "-y");
+        assertThat(ci.err).contains("operator.no-ca", "belt operator renew ci");
+    }
+
+    @Test
+    void anotherAdminsExecutableProviderIsNotOpenedUntilItIsAccepted() throws Exception {
+        BeltRun ada = operator("ada", "admin");
+        String programs = Path.of("../examples/provider-python").toAbsolutePath().toString();
+        owner.env.put("PATH", programs + ":/usr/bin:/bin");
+        ada.env.put("PATH", programs + ":/usr/bin:/bin");
+        ada.belt(0, "cluster", "update", "--driver", "pool");
+
+        owner.run("ls", "--refresh");
+        owner.belt(10, "create", "1gb", "web", "--bare", "--plan");
+        assertThat(owner.err).contains("--accept-shared", "provider=pool");
     }
 }

@@ -151,7 +151,9 @@ class RoleTableTest {
             RoleWorld.Outcome outcome =
                     world.run(role, (plans && privileged ? "--plan " : "") + line);
             exits.put(role, outcome.exit());
-            boolean denied = outcome.exit() == Exit.NO_CREDENTIALS;
+            boolean denied =
+                    outcome.exit() == Exit.NO_CREDENTIALS
+                            || outcome.output().contains("operator.no-ca");
             String what = role + ": " + line + "\n" + outcome.output();
             if (world.changeCount() != before
                     && (denied || !role.equals("deploy"))

@@ -6,6 +6,7 @@ import belt.operations.machines.machine.StoredGroups;
 import belt.operations.membership.join.JoinUserData;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.state.Inventory;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
 public record GroupSetup(
         Inventory inventory,
         Apis apis,
+        ClusterProviders providers,
         JoinUserData userData,
         NodeChanges nodes,
         Progress progress) {
@@ -21,6 +23,9 @@ public record GroupSetup(
         if (!rules.groups().isEmpty()) {
             userData.prepare();
         }
+        rules.toPolicy()
+                .groups()
+                .forEach(group -> providers.acceptOwn(group.provider(), group.options()));
         StoredGroups.of(apis.manager().client()).apply(rules.toPolicy());
     }
 

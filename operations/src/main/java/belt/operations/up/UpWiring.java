@@ -123,7 +123,13 @@ public final class UpWiring {
                 new ClusterChanges(apis),
                 applications.stackRun(),
                 fileRules(file, compose),
-                new GroupSetup(inventory, apis, membership.joinUserData(progress), nodes, progress),
+                new GroupSetup(
+                        inventory,
+                        apis,
+                        workspace.providers(),
+                        membership.joinUserData(progress),
+                        nodes,
+                        progress),
                 alerts());
     }
 

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -13,6 +14,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -44,13 +46,17 @@ final class CertRenew implements Command {
         boolean clientDue =
                 bad.stream().anyMatch(each -> each.kind() == CertificateStatus.Kind.CLIENT);
         Optional<String> byAdmin = inspector.findAdminRenewal().filter(_ -> clientDue);
-        byAdmin.ifPresent(command ->
-                call.out()
-                        .warn(
-                                "this folder cannot renew its own certificate: ask an admin to run "
-                                        + command));
         boolean client = clientDue && byAdmin.isEmpty();
         List<Machine> due = call.arguments().isEmpty() ? due(nodes, bad) : nodes;
+        if (byAdmin.isPresent()) {
+            String problem = "this folder cannot renew its own certificate";
+            if (due.isEmpty()) {
+                throw new BeltException.InvalidInput(OperateProblem.NO_CA, problem)
+                        .withDetail("an admin must issue the next one")
+                        .withRemedy(byAdmin.get());
+            }
+            call.out().warn(problem + ": ask an admin to run " + byAdmin.get());
+        }
         List<String> renewed =
                 Stream.concat(
                                 Stream.of("operator").filter(_ -> client),

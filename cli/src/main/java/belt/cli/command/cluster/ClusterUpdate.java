@@ -70,14 +70,12 @@ final class ClusterUpdate implements Command {
     }
 
     private int accept(Call call, SharedSettings shared) throws InterruptedException {
-        if (!call.arguments().isEmpty()
-                || !call.get(define).isEmpty()
-                || call.find(driver).isPresent()) {
+        if (!call.get(define).isEmpty() || call.find(driver).isPresent()) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
                     "--accept-shared cannot be combined with other changes");
         }
-        List<ProviderSetting> pending = shared.pending();
+        List<ProviderSetting> pending = shared.pending(call.arguments());
         call.out().expectResults();
         if (pending.isEmpty()) {
             call.out().say("nothing to do");

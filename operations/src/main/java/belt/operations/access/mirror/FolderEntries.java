@@ -112,7 +112,7 @@ record FolderEntries(ClusterState cluster, Share share, InstantSource clock) {
     /// Writes the files in which two states differ.
     void write(Map<String, String> before, Map<String, String> after) {
         new SharedSettings(cluster)
-                .receive(MirroredSettings.changes(cluster.journal(clock), before, after));
+                .receive(MirroredSettings.changes(cluster, clock, before, after));
         Set<String> changed =
                 Stream.concat(before.keySet().stream(), after.keySet().stream())
                         .filter(key ->
@@ -155,7 +155,9 @@ record FolderEntries(ClusterState cluster, Share share, InstantSource clock) {
                                 Comparator.comparing(
                                         each -> Entries.subjectOf(each.getKey()),
                                         NaturalOrder.INSTANCE))
-                        .map(Map.Entry::getValue)
+                        // The file must have the lines that MirroredSettings checked.
+                        .flatMap(each -> each.getValue().lines())
+                        .map(line -> line + "\n")
                         .collect(Collectors.joining()));
     }
 

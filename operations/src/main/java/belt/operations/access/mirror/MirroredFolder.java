@@ -177,7 +177,7 @@ public final class MirroredFolder {
                         "the cluster's " + Entries.CONFIG);
         ClusterState cluster = workspace.prepare(name);
         new SharedSettings(cluster)
-                .receive(MirroredSettings.changes(cluster.journal(clock), Map.of(), entries));
+                .receive(MirroredSettings.changes(cluster, clock, Map.of(), entries));
         var rest = new HashMap<>(entries);
         rest.remove(Entries.CONFIG);
         new FolderEntries(cluster, share, clock).write(Map.of(), rest);

@@ -2,7 +2,10 @@ package belt.operations.access.mirror;
 
 import belt.operations.workspace.cluster.ProviderSetting;
 import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Journal;
+import belt.provider.Machine;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,17 +14,22 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds the provider options in mirrored entries: in the configuration files and in unfinished operations.
+/// Finds the providers and their options in mirrored entries: in the configuration files, in the inventory and in unfinished operations.
 final class MirroredSettings {
     private static final Pattern PROVIDER_FILE = Pattern.compile("provider-([\\w-]+)\\.yml");
     private static final String OPTION = "option.";
 
     private MirroredSettings() {}
 
-    /// The options that were added, changed or removed.
+    /// The options that were added, changed or removed, and the executable providers that are new.
     static Set<ProviderSetting> changes(
-            Journal journal, Map<String, String> before, Map<String, String> after) {
+            ClusterState cluster,
+            InstantSource clock,
+            Map<String, String> before,
+            Map<String, String> after) {
+        Journal journal = cluster.journal(clock);
         List<ProviderSetting> previous = configured(before);
         List<ProviderSetting> next = configured(after);
         var changes = new LinkedHashSet<>(next);
@@ -44,7 +52,36 @@ final class MirroredSettings {
                 changes.add(new ProviderSetting(old.provider(), old.key(), ""));
             }
         }
+        after.entrySet().stream()
+                .filter(each -> !each.getValue().equals(before.get(each.getKey())))
+                .flatMap(each -> providers(cluster, journal, each))
+                .distinct()
+                .flatMap(name -> ProviderSetting.findChoice(name).stream())
+                .filter(choice ->
+                        before.entrySet().stream()
+                                .flatMap(each -> providers(cluster, journal, each))
+                                .noneMatch(choice.provider()::equals))
+                .forEach(changes::add);
         return changes;
+    }
+
+    private static Stream<String> providers(
+            ClusterState cluster, Journal journal, Map.Entry<String, String> entry) {
+        String text = entry.getValue();
+        return switch (Entries.fileOf(entry.getKey())) {
+            case Entries.CONFIG ->
+                    Stream.of(
+                            ClusterConfig.parse(text, "the cluster's " + Entries.CONFIG).driver());
+            case Entries.MACHINES ->
+                    text.lines()
+                            .flatMap(line -> cluster.inventory().findInLine(line).stream())
+                            .map(Machine::provider);
+            case Entries.JOURNAL ->
+                    text.lines()
+                            .flatMap(line -> journal.findEntry(line).stream())
+                            .map(each -> each.details().getOrDefault("provider", ""));
+            default -> Stream.empty();
+        };
     }
 
     private static List<ProviderSetting> configured(Map<String, String> entries) {

@@ -263,11 +263,11 @@ public final class MonitorStack {
 
     private Map<String, String> forPrometheus() {
         ClusterKeys keys = clusterKeys.get();
+        var values = new LinkedHashMap<String, String>();
+        values.put("BELT_MONITOR_CA", keys.operatorCa().rootPem());
         if (writes()) {
             certificate().ensure();
         }
-        var values = new LinkedHashMap<String, String>();
-        values.put("BELT_MONITOR_CA", keys.operatorCa().rootPem());
         values.put("BELT_MONITOR_KEY", kept(MonitorCertificate.KEY, ""));
         values.put("BELT_MONITOR_CERT", kept(MonitorCertificate.CERTIFICATE, ""));
         List<String> managers = managers();

@@ -60,11 +60,14 @@ public final class ClusterKeys {
     }
 
     private BeltException notLent() {
-        FolderRole.requireAdmin(cluster, "use the cluster's keys");
         var problem =
                 new BeltException.InvalidInput(
                         OperateProblem.NO_CA,
                         "the operator CA of " + cluster.name() + " is not in " + cluster.folder());
+        Optional<String> denial = FolderRole.findDenial(cluster, "use the cluster's keys");
+        if (denial.isPresent()) {
+            return problem.withDetail(denial.get());
+        }
         return cluster.read("shared").isPresent()
                 ? problem.withDetail("an admin borrows it from a manager, and none has lent it")
                 : problem;

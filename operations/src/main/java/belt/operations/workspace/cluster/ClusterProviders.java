@@ -1,6 +1,7 @@
 package belt.operations.workspace.cluster;
 
 import belt.core.BeltException;
+import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
@@ -150,12 +151,21 @@ public final class ClusterProviders {
     public void receive(String name, Map<String, String> options) {
         var fresh = new ArrayList<>(ProviderSetting.listOf(name, options));
         fresh.removeAll(ProviderSetting.listOf(name, options(name)));
+        ProviderSetting.findChoice(name).filter(_ -> !used().contains(name)).ifPresent(fresh::add);
         var shared = new SharedSettings(cluster);
         List<ProviderSetting> unaccepted = shared.unaccepted(fresh);
         if (cluster.access().writes()) {
             shared.receive(unaccepted);
         }
         refuse(unaccepted);
+    }
+
+    /// Accepts what this folder's operator wrote, so that {@link #receive} does not refuse it when the cluster returns it.
+    public void acceptOwn(String name, Map<String, String> options) {
+        var own = new ArrayList<>(ProviderSetting.listOf(name, options));
+        ProviderSetting.findChoice(name).ifPresent(own::add);
+        var shared = new SharedSettings(cluster);
+        shared.accept(shared.unaccepted(own));
     }
 
     private void refuse(List<ProviderSetting> unaccepted) {
@@ -172,7 +182,7 @@ public final class ClusterProviders {
                                     + String.join(", ", texts))
                     .withDetail(
                             "they can decide which of your credentials or files are sent, and where")
-                    .withRemedy("belt cluster update --accept-shared");
+                    .withRemedy("belt cluster update --accept-shared " + ShellWords.join(texts));
         }
     }
 

@@ -16,13 +16,18 @@ final class FolderRole {
     /// @param action such as `remove machines`
     /// @throws BeltException.MissingCredentials if the folder's role is below `admin`
     static void requireAdmin(ClusterState cluster, String action) {
-        findRestricted(cluster)
-                .ifPresent(operator -> {
-                    throw new BeltException.MissingCredentials(
-                            ClientProblem.NOT_LET_IN,
-                            "operator %s has the role %s, but needs the role admin to %s"
-                                    .formatted(operator.name(), operator.role(), action));
+        findDenial(cluster, action)
+                .ifPresent(text -> {
+                    throw new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, text);
                 });
+    }
+
+    /// Why the folder's operator may not do this; empty for an admin.
+    static Optional<String> findDenial(ClusterState cluster, String action) {
+        return findRestricted(cluster)
+                .map(operator ->
+                        "operator %s has the role %s, but needs the role admin to %s"
+                                .formatted(operator.name(), operator.role(), action));
     }
 
     /// The folder's operator, if its role is below `admin`.

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// One option of a provider.
+/// One option of a provider, or the choice of the provider itself.
 ///
-/// @param key as it was written
+/// @param key as it was written; empty for the choice of the provider
 /// @param value empty if the option was removed
 public record ProviderSetting(String provider, String key, String value) {
     private static final Set<String> SENSITIVE =
@@ -22,6 +22,17 @@ public record ProviderSetting(String provider, String key, String value) {
                     "profile",
                     "instance-credentials",
                     ProviderOptions.USER_DATA);
+
+    /// The choice of an executable provider, which receives every secret that it declares. Empty for a built-in provider.
+    public static Optional<ProviderSetting> findChoice(String provider) {
+        return provider.isEmpty() || Providers.builtIn(provider).isPresent()
+                ? Optional.empty()
+                : Optional.of(new ProviderSetting(provider, "", ""));
+    }
+
+    private boolean isChoice() {
+        return key.isEmpty() && value.isEmpty();
+    }
 
     public static List<ProviderSetting> listOf(String provider, Map<String, String> options) {
         return options.entrySet().stream()
@@ -59,12 +70,16 @@ public record ProviderSetting(String provider, String key, String value) {
 
     /// Whether opening a provider with these options would use it. A value counts for any provider, since a journal need not name one.
     boolean appliesTo(String name, Map<String, String> options) {
+        if (isChoice()) {
+            return provider.equals(name);
+        }
         return options.getOrDefault(key, "").equals(value)
                 && (!value.isEmpty() || Providers.recorded(provider).equals(name));
     }
 
     /// Safe to print in a terminal.
     public String text() {
-        return (provider + "." + key + "=" + value).replaceAll("\\p{C}", "?");
+        return (isChoice() ? "provider=" + provider : provider + "." + key + "=" + value)
+                .replaceAll("\\p{C}", "?");
     }
 }

@@ -1,6 +1,8 @@
 package belt.operations.workspace.cluster;
 
+import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -27,6 +29,25 @@ public record SharedSettings(ClusterState cluster) {
 
     public List<ProviderSetting> pending() {
         return unaccepted(read(RECEIVED));
+    }
+
+    /// Selects pending settings, so that accepting one does not accept another that the operator has rejected.
+    ///
+    /// @param texts as {@link ProviderSetting#text} returns them; empty for all
+    /// @throws BeltException.InvalidInput if one was never received
+    public List<ProviderSetting> pending(List<String> texts) {
+        List<String> received = read(RECEIVED).stream().map(ProviderSetting::text).toList();
+        for (String text : texts) {
+            if (!received.contains(text)) {
+                throw new BeltException.InvalidInput(
+                                RequestProblem.BAD_VALUE,
+                                "this folder has not received the setting '" + text + "'")
+                        .withRemedy("belt cluster update --accept-shared --plan");
+            }
+        }
+        return pending().stream()
+                .filter(each -> texts.isEmpty() || texts.contains(each.text()))
+                .toList();
     }
 
     List<ProviderSetting> unaccepted(List<ProviderSetting> settings) {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The machines that belt knows of, one JSON object a line. Read on every command, hence by a hand-written scanner;
@@ -130,6 +131,21 @@ public final class Inventory {
                                     bytes,
                                     StateFiles.PLAIN_FILE));
             save(reading.machines());
+        }
+    }
+
+    /// The machine that a line of the inventory describes; empty if the line is damaged.
+    public Optional<Machine> findInLine(String line) {
+        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+        var found = new ArrayList<Machine>();
+        try {
+            machine(
+                    new JsonReader(bytes, 0, bytes.length),
+                    new Span(bytes, 0, bytes.length),
+                    found);
+            return Optional.of(found.getFirst());
+        } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {
+            return Optional.empty();
         }
     }
 

@@ -347,6 +347,7 @@ class MirrorTest {
 
         assertThat(b.config().options()).doesNotContainKey("profile");
         assertThat(new SharedSettings(b).pending())
+                .filteredOn(each -> !each.key().isEmpty())
                 .extracting(ProviderSetting::text)
                 .containsExactlyInAnyOrder(
                         "cloud.endpoint=",
@@ -385,5 +386,30 @@ class MirrorTest {
         var stale = new ClusterKeys(copy, CLOCK);
         assertThatThrownBy(stale::sshPublicKey).hasMessageContaining("replaced by a key rotation");
         assertThatThrownBy(stale::operatorCa).hasMessageContaining("replaced by a key rotation");
+    }
+
+    @Test
+    void executableProvidersOfOtherFoldersWaitForAcceptance() {
+        List<ClusterState> both = two("m1");
+        ClusterState a = both.getFirst();
+        ClusterState b = both.getLast();
+        make(b, "m2");
+        b.inventory().put(List.of(Machine.named("m3", "3", "listed", "demo").build()));
+        b.save(b.config().with("configured", Map.of()));
+        b.write(
+                "journal.jsonl",
+                """
+                {"format":1,"at":"2026-05-04T10:00:00Z","operation":"7f","event":"begin","details":{"provider":"journaled"}}
+                """);
+        sync(b);
+        sync(a);
+
+        var shared = new SharedSettings(a);
+        assertThat(shared.pending())
+                .extracting(ProviderSetting::text)
+                .containsExactlyInAnyOrder(
+                        "provider=listed", "provider=configured", "provider=journaled");
+        shared.accept(shared.pending(List.of("provider=listed")));
+        assertThat(shared.pending()).hasSize(2);
     }
 }
