@@ -1,4 +1,4 @@
-package belt.operations.membership.join;
+package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -13,7 +13,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.access.api.Polling;
 import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.access.certificate.CertificateStatus;
-import belt.operations.membership.member.NodeChanges;
+import belt.operations.membership.join.Joiner;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.time.Duration;
