@@ -216,6 +216,7 @@ public final class Reaper implements ControlLoop {
             return;
         }
         if (service.spec().mode().isJob()) {
+            trimJob(view, service, slots);
             return;
         }
         // the restart supervisor counts attempts in this history
@@ -228,6 +229,40 @@ public final class Reaper implements ControlLoop {
             }
         }
         histories.values().forEach(history -> trim(history, limit, attempts == 0 && limit > 2));
+    }
+
+    /// A slot always keeps its newest task and its last success: without them the job would run again, or count as overdue.
+    private void trimJob(View view, Service job, Set<SlotKey> slots) {
+        boolean global = job.spec().mode().isPerNode();
+        Map<SlotKey, List<Task>> histories = new HashMap<>();
+        slots.forEach(slot ->
+                histories.put(global ? slot : new SlotKey(slot.number(), null), new ArrayList<>()));
+        for (Task task : view.tasksOf(job.id())) {
+            List<Task> history = histories.get(SlotKey.of(task, global));
+            if (history != null && task.number() != 0) {
+                history.add(task);
+            }
+        }
+        histories.values().removeIf(List::isEmpty);
+        for (List<Task> history : histories.values()) {
+            history.sort(Comparator.comparingLong(Task::number).reversed());
+            long attempts =
+                    view.spec(job.id(), history.getFirst().specVersion())
+                            .orElse(job.spec())
+                            .task()
+                            .restart()
+                            .maxAttempts();
+            Task success =
+                    history.stream()
+                            .filter(task -> task.state() == TaskState.COMPLETE)
+                            .findFirst()
+                            .orElse(null);
+            history.stream()
+                    .skip(1)
+                    .skip(Math.max(0, Math.max(kept - 1, attempts)))
+                    .filter(task -> task.state().terminal() && !task.equals(success))
+                    .forEach(task -> deletable.add(task.number()));
+        }
     }
 
     /// @param keepFirstFailure whether one place in the history is reserved for the task that began a crash loop

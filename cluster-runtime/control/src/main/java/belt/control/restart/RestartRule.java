@@ -52,7 +52,8 @@ final class RestartRule {
         long restarts = 0;
         Task first = null;
         for (Task each : slot.tasks()) {
-            if (each.specVersion() != task.specVersion()) {
+            if (each.specVersion() != task.specVersion()
+                    || each.jobIteration() != task.jobIteration()) {
                 continue;
             }
             if (first == null || created(each).isBefore(created(first))) {

@@ -6,6 +6,7 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ServiceOps;
 import belt.model.ClusterRestore;
+import belt.model.RestartPolicy;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -161,5 +162,41 @@ class JobSchedulesTest {
                         ClusterRestore.KIND.encode(ClusterRestore.NAME, restore),
                         Action.ANY_VERSION);
         cluster.store.apply(new Entry(cluster.clock.instant(), List.of(List.of(put))));
+    }
+
+    @Test
+    void oldRunsAndAttemptsAreDeletedButNotTheLastSuccess() {
+        ServiceId job = begun("skip");
+        for (int run = 0; run < 12; run++) {
+            complete(job);
+            cluster.pass(HOUR);
+        }
+        complete(job);
+        assertThat(cluster.tasks(job))
+                .extracting(Task::jobIteration)
+                .containsExactlyInAnyOrder(9L, 10L, 11L, 12L, 13L);
+
+        cluster.crashingImages.add("hello");
+        cluster.pass(HOUR.plusMinutes(2));
+        assertThat(cluster.tasks(job))
+                .hasSizeBetween(6, 7)
+                .filteredOn(task -> task.state() == TaskState.COMPLETE)
+                .extracting(Task::jobIteration)
+                .containsExactly(13L);
+    }
+
+    @Test
+    void everyRunGetsAllItsAttempts() {
+        cluster.crashingImages.add("hello");
+        ServiceId job =
+                services.create(
+                        hourly("hello", "skip")
+                                .changeTask(task ->
+                                        task.withRestart(
+                                                RestartPolicy.DEFAULT.withMaxAttempts(7))));
+        cluster.pass(HOUR.multipliedBy(3).plusMinutes(5));
+        assertThat(cluster.tasks(job))
+                .hasSize(8)
+                .allMatch(task -> task.jobIteration() == 3 && task.state() == TaskState.FAILED);
     }
 }
