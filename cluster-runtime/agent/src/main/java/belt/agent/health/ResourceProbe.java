@@ -1,5 +1,6 @@
 package belt.agent.health;
 
+import belt.linux.Inodes;
 import belt.model.health.NodeWarning;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -52,7 +53,9 @@ public final class ResourceProbe {
         var devices = new HashSet<Object>();
         for (Path directory : directories.get()) {
             try {
-                if (devices.add(Files.getAttribute(directory, "unix:dev"))) {
+                // A read-only image, such as an immutable root, is always full.
+                if (Files.isWritable(directory)
+                        && devices.add(Files.getAttribute(directory, "unix:dev"))) {
                     FileStore disk = disks.get(directory);
                     if (disk == null) {
                         disk = Files.getFileStore(directory);
@@ -62,6 +65,11 @@ public final class ResourceProbe {
                     int percent = percent(used, used + disk.getUsableSpace());
                     if (isHigh(directory.toString(), percent)) {
                         warnings.add(new NodeWarning.Disk(directory.toString(), percent));
+                    }
+                    Inodes inodes = Inodes.of(directory);
+                    int inodePercent = percent(inodes.used(), inodes.total());
+                    if (isHigh("inodes of " + directory, inodePercent)) {
+                        warnings.add(new NodeWarning.Inodes(directory.toString(), inodePercent));
                     }
                 }
             } catch (IOException e) {

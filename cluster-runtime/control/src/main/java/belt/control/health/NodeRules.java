@@ -68,19 +68,9 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
     private Condition condition(String node, NodeWarning warning) {
         return switch (warning) {
             case NodeWarning.Disk(var path, var percent) ->
-                    Condition.of(
-                                    ProblemKind.DISK_FULL,
-                                    node + ":" + path,
-                                    node,
-                                    "the disk of "
-                                            + path
-                                            + " on "
-                                            + node
-                                            + " is "
-                                            + percent
-                                            + "% full")
-                            .withCommand("belt ssh " + node + " -- df -h")
-                            .after(Duration.ZERO);
+                    disk(node, path, "is " + percent + "% full", "df -h");
+            case NodeWarning.Inodes(var path, var percent) ->
+                    disk(node, path, "is using " + percent + "% of its inodes", "df -i");
             case NodeWarning.Memory(var percent) ->
                     memory(node, "is using " + percent + "% of its memory");
             case NodeWarning.Heap(var percent) ->
@@ -115,6 +105,16 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
                                         .withCommand("belt cert status");
                     };
         };
+    }
+
+    private static Condition disk(String node, String path, String text, String command) {
+        return Condition.of(
+                        ProblemKind.DISK_FULL,
+                        node + ":" + path,
+                        node,
+                        "the disk of " + path + " on " + node + " " + text)
+                .withCommand("belt ssh " + node + " -- " + command)
+                .after(Duration.ZERO);
     }
 
     private static Condition memory(String node, String text) {

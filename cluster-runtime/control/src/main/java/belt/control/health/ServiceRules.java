@@ -12,6 +12,7 @@ import belt.model.state.GroupStatus;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,7 +24,9 @@ record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition>
         TaskIndex.Counts counts = tasks.counts(view, service);
         long replicas = service.spec().replicas();
         long desired =
-                service.spec().global() ? counts.live() : replicas - history.finished(replicas);
+                service.spec().global()
+                        ? counts.live() + history.unreplaced(view, service)
+                        : replicas - history.finished(replicas);
         if (counts.running() < desired) {
             found.accept(
                     Condition.of(
@@ -138,7 +141,11 @@ record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition>
                                 .isPresent();
         Healthcheck check = service.spec().container().healthcheck();
         return underWay
-                ? Condition.SLOW.plus(check == null ? Duration.ZERO : check.startPeriod())
+                ? Condition.SLOW
+                        .plus(check == null ? Duration.ZERO : check.startPeriod())
+                        .plus(
+                                Objects.requireNonNullElse(
+                                        service.spec().task().restart().delay(), Duration.ZERO))
                 : Condition.NORMAL;
     }
 }

@@ -1,5 +1,8 @@
 package belt.control.health;
 
+import belt.control.constraint.Constraints;
+import belt.model.Node;
+import belt.model.NodeId;
 import belt.model.RestartCondition;
 import belt.model.Service;
 import belt.model.Task;
@@ -10,6 +13,7 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +58,9 @@ final class TaskHistory {
     /// The slots whose last task exited with code 0 and is not restarted.
     private final BitSet finished = new BitSet();
 
+    /// For a global service, the failed tasks that have not been replaced.
+    private final Map<NodeId, Task> unreplaced = new HashMap<>();
+
     private long starts;
     private @Nullable Instant completedAt;
     private long completedRun;
@@ -70,7 +77,15 @@ final class TaskHistory {
         if (service.spec().replicated() && task.slot() <= service.spec().replicas()) {
             finished.set(Math.toIntExact(task.slot()), succeeded);
         }
-        if (succeeded) {
+        NodeId node = task.nodeId();
+        if (service.spec().global() && node != null) {
+            if (task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED) {
+                unreplaced.put(node, task);
+            } else {
+                unreplaced.remove(node);
+            }
+        }
+        if (succeeded || isPlannedExit(task)) {
             completedAt = task.status().at();
             failures.remove(slot(service, task));
             if (task.jobIteration() > completedRun) {
@@ -98,6 +113,29 @@ final class TaskHistory {
             }
             default -> {}
         }
+    }
+
+    /// Queue workers and periodic tasks exit with code 0 in order to be restarted.
+    private static boolean isPlannedExit(Task task) {
+        return task.state() == TaskState.COMPLETE
+                && !task.meta()
+                        .updatedAt()
+                        .isBefore(task.meta().createdAt().plus(Condition.NORMAL));
+    }
+
+    /// The number of eligible nodes on which the task of a global service has failed and has no replacement.
+    long unreplaced(View view, Service service) {
+        unreplaced
+                .entrySet()
+                .removeIf(each ->
+                        view.node(each.getKey()).isEmpty()
+                                || !isCurrent(view, service, each.getValue()));
+        var constraints = Constraints.parseStored(service.spec().constraints());
+        return unreplaced.keySet().stream()
+                .flatMap(id -> view.node(id).stream())
+                .filter(Node::usable)
+                .filter(node -> Constraints.allMatch(constraints, node))
+                .count();
     }
 
     private static String slot(Service service, Task task) {

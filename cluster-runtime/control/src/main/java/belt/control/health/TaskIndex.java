@@ -2,6 +2,7 @@ package belt.control.health;
 
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.RestartCondition;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Task;
@@ -56,10 +57,16 @@ final class TaskIndex {
         lostChanged = true;
         for (Service service : view.services()) {
             if (count(view, service, ENDED) + view.countOf(service.id(), TaskState.PENDING) > 0) {
-                boolean completed = view.countOf(service.id(), TaskState.COMPLETE) > 0;
+                // Live tasks matter only where a slot can stay empty. Sorting all others would
+                // delay a new leader.
+                boolean all =
+                        service.spec().global()
+                                || (service.spec().task().restart().conditionOrDefault()
+                                                != RestartCondition.ANY
+                                        && view.countOf(service.id(), TaskState.COMPLETE) > 0);
                 view.tasksOf(service.id()).stream()
                         .filter(task ->
-                                completed
+                                all
                                         || task.state() == TaskState.PENDING
                                         || ENDED.contains(task.state()))
                         .sorted(

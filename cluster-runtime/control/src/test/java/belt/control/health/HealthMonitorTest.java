@@ -11,6 +11,7 @@ import belt.model.RestartPolicy;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.UpdateOrder;
 import belt.model.VolumeClaim;
@@ -289,6 +290,7 @@ class HealthMonitorTest {
                 world.manager,
                 List.of(
                         new NodeWarning.Disk("/", 93),
+                        new NodeWarning.Inodes("/data", 99),
                         new NodeWarning.Heap(95),
                         new NodeWarning.Expiry(
                                 NodeWarning.Credential.API_CERTIFICATE, inDays(20))));
@@ -297,6 +299,7 @@ class HealthMonitorTest {
         world.expect(
                 90,
                 "started disk-full m1:/",
+                "started disk-full m1:/data",
                 "started manager-memory m1",
                 "started certificate-expiring API m1",
                 "started manager-unreachable m1",
@@ -338,5 +341,83 @@ class HealthMonitorTest {
                                         0,
                                         inDays(1))));
         world.expect(80, "started autoscaler-stuck pool");
+    }
+
+    @Test
+    void aGlobalServiceThatIsNotRestartedIsBelowItsReplicas() {
+        ServiceId agent = cluster.create(restarting(RestartCondition.NONE, Specs.global("agent")));
+        ServiceId restarted = cluster.create(Specs.global("restarted"));
+        world.pass(5);
+        end(agent, TaskState.FAILED);
+        end(restarted, TaskState.FAILED);
+        world.expect(90, "started service-below-replicas agent");
+        world.changeLeader();
+        world.expect(900);
+        cluster.update(agent, Specs.withImage(cluster.service(agent).spec(), "fixed"));
+        world.expect(90, "resolved service-below-replicas agent");
+    }
+
+    @Test
+    void aGlobalServiceIsNotMissingFromANodeThatLostItsLabel() {
+        var unlabelled = cluster.node(world.worker).spec();
+        cluster.propose(
+                new Action.SetNodeSpec(
+                        world.worker, unlabelled.withLabel("edge", "yes"), Action.ANY_VERSION));
+        ServiceId edge =
+                cluster.create(
+                        restarting(RestartCondition.NONE, Specs.global("edge"))
+                                .withConstraints(List.of("node.labels.edge==yes")));
+        world.pass(5);
+        end(edge, TaskState.REJECTED);
+        cluster.propose(new Action.SetNodeSpec(world.worker, unlabelled, Action.ANY_VERSION));
+        world.expect(120);
+        world.changeLeader();
+        world.expect(120);
+    }
+
+    @Test
+    void servicesThatExitInOrderToBeRestartedSendNothing() {
+        ServiceId worker = cluster.create(Specs.replicated("worker", 1));
+        ServiceId periodic =
+                cluster.create(
+                        Specs.replicated("periodic", 1)
+                                .changeTask(task ->
+                                        task.withRestart(
+                                                RestartPolicy.DEFAULT.withDelay(
+                                                        Duration.ofHours(1)))));
+        world.pass(5);
+        end(periodic, TaskState.COMPLETE);
+        for (int i = 0; i < 8; i++) {
+            world.expect(120);
+            end(worker, TaskState.COMPLETE);
+        }
+        for (int i = 0; i < 8; i++) {
+            world.pass(15);
+            end(worker, TaskState.COMPLETE);
+        }
+        world.expect(0, "started service-crash-loop worker");
+    }
+
+    @Test
+    void aOneShotServiceOfComposeIsAProblemOnlyIfItFails() {
+        cluster.join(Specs.withContainerFeatures(Specs.node("w2")));
+        ServiceId init =
+                cluster.create(
+                        TaskOption.FINAL_EXIT.addTo(
+                                restarting(
+                                        RestartCondition.ON_FAILURE, Specs.replicated("init", 1))));
+        for (int release = 0; release < 7; release++) {
+            world.pass(5);
+            end(init, TaskState.COMPLETE);
+            world.expect(90);
+            world.changeLeader();
+            world.expect(90);
+            cluster.update(init, Specs.withImage(cluster.service(init).spec(), "init:" + release));
+        }
+        cluster.crashingImages.add("init:6");
+        world.pass(120);
+        assertThat(world.takeAlerts())
+                .isNotEmpty()
+                .allMatch(alert -> alert.matches("started .* init"));
     }
 }

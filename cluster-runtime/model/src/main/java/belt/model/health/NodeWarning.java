@@ -21,6 +21,8 @@ public sealed interface NodeWarning {
 
     record Expiry(Credential credential, Instant at) implements NodeWarning {}
 
+    record Inodes(String path, int usedPercent) implements NodeWarning {}
+
     enum Credential {
         NODE_CERTIFICATE,
         API_CERTIFICATE,
