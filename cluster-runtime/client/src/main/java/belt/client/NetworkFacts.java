@@ -21,6 +21,7 @@ import java.util.List;
 /// @param knowsSites false if its beltd is too old for them
 /// @param site the name of its site; empty for the default site
 /// @param tunnels the data paths of the nodes of other sites with which it shares a network
+/// @param nameStandbyProblem why some names would not resolve while its beltd is stopped; empty if all would
 public record NetworkFacts(
         String nodeId,
         String dataPath,
@@ -37,7 +38,8 @@ public record NetworkFacts(
         String engineProblem,
         boolean knowsSites,
         String site,
-        List<String> tunnels) {
+        List<String> tunnels,
+        String nameStandbyProblem) {
     /// The file system of a folder that the node writes to.
     public record Disk(String folder, long freeBytes) {}
 
@@ -110,6 +112,7 @@ public record NetworkFacts(
                 facts.text("EngineProblem"),
                 facts.has("Site"),
                 facts.text("Site"),
-                facts.texts("Tunnels"));
+                facts.texts("Tunnels"),
+                facts.text("NameStandbyProblem"));
     }
 }

@@ -272,4 +272,12 @@ class RightsTest {
             }
         }
     }
+
+    @Test
+    void onlyAdministratorsSendProbes() {
+        assertThat(api.routes())
+                .filteredOn(route -> route.pattern().startsWith("/belt/v1/diagnosis/"))
+                .isNotEmpty()
+                .allMatch(route -> route.needed() == Permission.ADMIN);
+    }
 }

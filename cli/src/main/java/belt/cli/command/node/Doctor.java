@@ -9,7 +9,6 @@ import belt.cli.command.Spec;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
-import belt.model.health.ClusterProblem;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.DiagnosisWiring;
@@ -152,22 +151,26 @@ final class Doctor implements Command {
 
     private static int report(Call call, Apis apis, Diagnosis diagnosis)
             throws InterruptedException {
-        var report = new DoctorReport(diagnosis, problems(call, apis, diagnosis));
+        var report = withProblems(call, apis, diagnosis);
         report.print(call.out());
         return report.healthy() ? Exit.DONE : Exit.FAILED;
     }
 
-    /// The leader's problems; if nodes are named, only theirs.
-    private static List<ClusterProblem> problems(Call call, Apis apis, Diagnosis diagnosis)
+    /// Adds the leader's problems; if nodes are named, only theirs.
+    private static DoctorReport withProblems(Call call, Apis apis, Diagnosis diagnosis)
             throws InterruptedException {
         try {
-            return apis.manager().client().health().problems().stream()
-                    .filter(each ->
-                            call.arguments().isEmpty() || diagnosis.nodes().contains(each.owner()))
-                    .toList();
+            return new DoctorReport(
+                    diagnosis,
+                    apis.manager().client().health().problems().stream()
+                            .filter(each ->
+                                    call.arguments().isEmpty()
+                                            || diagnosis.nodes().contains(each.owner()))
+                            .toList());
         } catch (BeltException e) {
-            call.out().warn("cannot read the leader's list of problems: " + e.getMessage());
-            return List.of();
+            return new DoctorReport(
+                    diagnosis.withGaps(List.of("the leader's problems: " + e.getMessage())),
+                    List.of());
         }
     }
 

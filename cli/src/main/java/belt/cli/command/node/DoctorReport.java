@@ -38,7 +38,13 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                             + " more, which -o json shows");
         }
         if (healthy()) {
-            out.line("healthy: " + Words.count(diagnosis.nodes().size(), "node"));
+            String nodes = Words.count(diagnosis.nodes().size(), "node");
+            out.line(
+                    diagnosis.complete()
+                            ? "healthy: " + nodes
+                            : "incomplete: no fault found on "
+                                    + nodes
+                                    + ", but some checks gave no result");
         }
         boolean first = matrix.isEmpty();
         for (Finding finding : diagnosis.findings()) {
@@ -72,6 +78,8 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                         ordered(
                                 "healthy",
                                 healthy(),
+                                "complete",
+                                each.complete(),
                                 "nodes",
                                 each.nodes(),
                                 "findings",

@@ -60,6 +60,7 @@ record DaemonDiagnosis(
                     o.number("Port", facts.port());
                     o.number("MTU", facts.mtu());
                     o.text("EngineProblem", engine.get().problem());
+                    o.textIfAny("NameStandbyProblem", networks.nameStandbyProblem());
                     o.text("PortHolder", facts.portHolder());
                     o.object("Connections", usage -> usage(usage, facts.connections()));
                     o.object("Neighbours", usage -> usage(usage, facts.neighbours()));

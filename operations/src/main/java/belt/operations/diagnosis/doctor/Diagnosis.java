@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What is wrong with the networks of a cluster.
 ///
@@ -19,12 +20,14 @@ import java.util.stream.Collectors;
 /// @param findings one for each cause, the first to mend first; empty if all is well
 /// @param unknown what could not be judged, a line each
 /// @param deadPorts those that the findings are about
+/// @param complete false if something in `unknown` leaves open whether applications work
 public record Diagnosis(
         List<String> nodes,
         List<Path> paths,
         List<Finding> findings,
         List<String> unknown,
-        List<DeadPort> deadPorts) {
+        List<DeadPort> deadPorts,
+        boolean complete) {
     public Diagnosis {
         nodes = List.copyOf(nodes);
         paths = List.copyOf(paths);
@@ -101,7 +104,8 @@ public record Diagnosis(
                 pathCauses.paths(),
                 Finding.merge(all, firewall),
                 lines,
-                deadPorts);
+                deadPorts,
+                true);
     }
 
     public boolean healthy() {
@@ -114,6 +118,17 @@ public record Diagnosis(
     public Diagnosis withTrial(TrialRestore trial, String manager) {
         var all = new ArrayList<>(findings);
         all.add(Finding.of(Cause.TRIAL_RESTORE, List.of(manager), trial.warning()));
-        return new Diagnosis(nodes, paths, all, unknown, deadPorts);
+        return new Diagnosis(nodes, paths, all, unknown, deadPorts, complete);
+    }
+
+    /// This diagnosis with essential checks that gave no result. They come first in `unknown`.
+    public Diagnosis withGaps(List<String> gaps) {
+        return new Diagnosis(
+                nodes,
+                paths,
+                findings,
+                Stream.concat(gaps.stream(), unknown.stream()).toList(),
+                deadPorts,
+                complete && gaps.isEmpty());
     }
 }

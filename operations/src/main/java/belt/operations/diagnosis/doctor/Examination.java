@@ -17,6 +17,7 @@ import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.Machine;
@@ -111,6 +112,9 @@ public final class Examination {
     public Diagnosis run(List<Machine> machines) throws InterruptedException {
         var unexamined = new ArrayList<Finding>();
         List<Known> known = facts(machines, unexamined);
+        if (!quiet) {
+            warnOfNameStandby(known);
+        }
         if (known.size() > 1) {
             String nodes = Words.count(known.size(), "node");
             say("probing the paths between " + nodes);
@@ -158,6 +162,23 @@ public final class Examination {
         return depth == Depth.WAYS && RequestVerdict.isWorthTesting(diagnosis)
                 ? requests(known, diagnosis, direct).run(probed.nodes(), firewall)
                 : diagnosis;
+    }
+
+    /// Not a finding, because all names resolve as long as beltd runs.
+    private void warnOfNameStandby(List<Known> known) {
+        known.stream()
+                .filter(each -> !each.facts().nameStandbyProblem().isEmpty())
+                .collect(
+                        Collectors.groupingBy(
+                                each -> each.facts().nameStandbyProblem(),
+                                TreeMap::new,
+                                Collectors.mapping(Known::name, Collectors.toList())))
+                .forEach((problem, names) ->
+                        out.warn(
+                                "some names will not resolve on "
+                                        + Risks.named(names)
+                                        + " while beltd is stopped: "
+                                        + problem));
     }
 
     private RequestRounds requests(

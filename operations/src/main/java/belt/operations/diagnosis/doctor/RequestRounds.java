@@ -50,6 +50,7 @@ final class RequestRounds {
     private final Map<String, String> owners = new HashMap<>();
     private final List<Finding> doubts = new ArrayList<>();
     private final List<String> unknown = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
     private Map<String, Evidence> evidence = Map.of();
 
     /// Starts at random, because connection tracking remembers the failed requests of earlier examinations.
@@ -72,13 +73,20 @@ final class RequestRounds {
         choose(examined);
         List<CapturedRequest> first = round(List.of(), TIMEOUT);
         noteUntested(first);
+        List<CapturedRequest> suspect = failed(first).toList();
         List<Planned> retries =
-                plan(failed(first).map(CapturedRequest::path).distinct().toList(), MAX_TRACED);
+                plan(suspect.stream().map(CapturedRequest::path).distinct().toList(), MAX_TRACED);
         List<CapturedRequest> second =
                 retries.isEmpty() || !doubts.isEmpty() ? List.of() : round(retries, RETRY_TIMEOUT);
         List<RequestFailure> failures =
                 doubts.isEmpty() ? explain(failed(second).toList()) : List.of();
-        return new RequestVerdict(probed, failures).diagnosis(doubts, unknown, firewall);
+        Diagnosis diagnosis =
+                new RequestVerdict(probed, failures).diagnosis(doubts, unknown, firewall);
+        if (diagnosis.healthy()) {
+            noteIdleNodes(first);
+            noteUnrepeated(suspect, second);
+        }
+        return diagnosis.withGaps(gaps);
     }
 
     private void choose(List<ExaminedNode> examined) {
@@ -121,12 +129,52 @@ final class RequestRounds {
                 .forEach((target, all) -> {
                     if (all.stream().allMatch(each -> each.result() != Result.COMPLETED)
                             && failed(all).findAny().isEmpty()) {
-                        unknown.add(
+                        gaps.add(
                                 "whether transfers to "
                                         + target
                                         + " complete: no test request reached a task that could answer it");
                     }
                 });
+    }
+
+    private void noteIdleNodes(List<CapturedRequest> requests) {
+        Set<String> senders =
+                requests.stream()
+                        .filter(each -> each.result() != Result.NOT_SENT)
+                        .map(each -> each.path().from())
+                        .collect(Collectors.toSet());
+        probed.paths().stream()
+                .filter(path -> nodes.containsKey(path.to().name()))
+                .map(path -> path.from().name())
+                .distinct()
+                .filter(name -> nodes.containsKey(name) && !senders.contains(name))
+                .forEach(name ->
+                        gaps.add(
+                                "test requests on "
+                                        + name
+                                        + ": none could be sent; see belt logs --unit beltd "
+                                        + name));
+    }
+
+    /// A retry may not have been sent, or may have been balanced to another task. {@link WayCauses} judges ports that admit no connection.
+    private void noteUnrepeated(List<CapturedRequest> suspect, List<CapturedRequest> retries) {
+        suspect.stream()
+                .filter(each ->
+                        each.path().kind() != Kind.PUBLISHED
+                                || each.result().connected()
+                                || each.backend().isPresent())
+                .filter(each ->
+                        retries.stream()
+                                .noneMatch(retry ->
+                                        retry.result() == Result.COMPLETED
+                                                && retry.path().equals(each.path())
+                                                && (each.backend().isEmpty()
+                                                        || each.backend().equals(retry.backend()))))
+                .findFirst()
+                .ifPresent(each ->
+                        gaps.add(
+                                "why a test request failed, because it could not be repeated: "
+                                        + each.summary()));
     }
 
     private List<Planned> plan(List<RequestPath> paths, int limit) {
@@ -338,7 +386,7 @@ final class RequestRounds {
                 case Outcome.Failed<T>(_, BeltException.Conflict running) -> throw running;
                 case Outcome.Failed<T>(var name, BeltException.NotFound _) -> {
                     nodes.remove(name);
-                    unknown.add("test requests on " + name + ": its beltd is too old to send them");
+                    gaps.add("test requests on " + name + ": its beltd is too old to send them");
                 }
                 case Outcome.Failed<T>(var name, var problem) ->
                         doubts.add(

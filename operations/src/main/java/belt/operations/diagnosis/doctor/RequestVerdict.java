@@ -99,7 +99,8 @@ record RequestVerdict(Diagnosis probed, List<RequestFailure> failures) {
                 probed.paths(),
                 merged,
                 Stream.concat(probed.unknown().stream(), unknown.stream()).toList(),
-                deadPorts(relevant, merged));
+                deadPorts(relevant, merged),
+                probed.complete());
     }
 
     /// A firewall may admit only some clients to a published port; {@link WayCauses} decides that.

@@ -169,7 +169,12 @@ public final class SupportBundle {
     private String doctor(List<Machine> machines) throws InterruptedException {
         try {
             Diagnosis diagnosis = examination.runInTurn(machines);
-            var text = new StringBuilder(diagnosis.healthy() ? "healthy\n" : "");
+            var text =
+                    new StringBuilder(
+                            diagnosis.healthy() && diagnosis.complete() ? "healthy\n" : "");
+            diagnosis
+                    .unknown()
+                    .forEach(each -> text.append("not known: ").append(each).append('\n'));
             diagnosis
                     .findings()
                     .forEach(each ->

@@ -75,7 +75,8 @@ final class Answers {
                             engineProblem,
                             knowsSites,
                             site,
-                            tunnels);
+                            tunnels,
+                            "");
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
             return new ExaminedNode(
