@@ -7,6 +7,7 @@ import java.util.Optional;
 final class ForeignWords {
     private static final Map<String, String> COMMANDS =
             Map.ofEntries(
+                    Map.entry("compose cp", "belt compose exec -T SERVICE cat PATH > FILE"),
                     Map.entry("drain", "belt node drain NODE"),
                     Map.entry("run", "belt service create IMAGE"),
                     Map.entry("ps", "belt service ps SERVICE"),

@@ -8,11 +8,17 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;
+import belt.model.FileConflict;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
+import belt.model.VolumeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +110,63 @@ class BindMountsTest {
             world.run().belt(2, DEPLOY);
             assertThat(world.run().err).contains("node1 is too old", "./site.conf", "belt upgrade");
             assertThat(world.served().nodes().api().services().list()).isEmpty();
+        }
+    }
+
+    @Test
+    void reportsConflictsAndAcceptsDataInsideADeployedBind() throws Exception {
+        Path project = Files.createDirectory(folder.resolve("app"));
+        Files.writeString(project.resolve("orders.json"), "[]");
+        String file = "{services: {web: {image: hello, volumes: ['./app:/app'%s]}}}";
+        Files.writeString(folder.resolve("compose.yaml"), file.formatted(""));
+        var held = new AtomicReference<>(NodeVolumes.NONE);
+        try (ServedWorld world =
+                ServedWorld.in(
+                        folder,
+                        1,
+                        TestCluster.builder()
+                                .machines(machine -> machine.keepingImages().holding(held::get)))) {
+            world.run().env.put("BELT_TIMEOUT", "15s");
+            world.run().belt(0, DEPLOY);
+            world.served().nodes().awaitRunning("shop_web", 1);
+            List<FileConflict> conflicts =
+                    List.of(
+                            new FileConflict("content/orders.json", ""),
+                            new FileConflict("content/a", "replaced/1/content/a"));
+            held.set(
+                    new NodeVolumes(
+                            List.of(
+                                    new LocalVolume(
+                                            "shop_bind-files-app",
+                                            false,
+                                            VolumeIdentity.create(),
+                                            false,
+                                            conflicts)),
+                            List.of()));
+            world.run().belt(0, "stack", "deploy", "--resolve-image", "never", "shop");
+            assertThat(world.run().err)
+                    .contains(
+                            "./app/orders.json was not updated",
+                            "is now replaced/1/content/a",
+                            "{bind: data}");
+
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    file.formatted(
+                            ", {type: bind, source: ./app/orders.json, target: /app/orders.json, x-belt: {bind: data}}"));
+            world.run().belt(0, DEPLOY);
+            assertThat(world.run().out + world.run().err).contains("data in content/orders.json");
+            assertThat(
+                            world.served()
+                                    .nodes()
+                                    .api()
+                                    .services()
+                                    .require("shop_web")
+                                    .spec()
+                                    .container()
+                                    .projectMounts())
+                    .flatExtracting(ProjectMount::dataPaths)
+                    .containsExactly("content/orders.json");
         }
     }
 }

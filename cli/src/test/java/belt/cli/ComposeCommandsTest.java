@@ -301,4 +301,21 @@ class ComposeCommandsTest {
         compose(0, "up -d --pull never");
         assertThat(tasks("db").getFirst().spec().registryAuth()).isNull();
     }
+
+    @Test
+    void acceptsOrExplainsTheHabitsOfComposeUsers() throws IOException {
+        write(
+                "web: {image: hello, volumes: ['./out:/out']}\ndb: {image: hello, volumes: ['data:/data']}");
+        compose(0, "up -d --scale web=2");
+        assertThat(cluster.api().services().require("shop_web").spec().replicas()).isEqualTo(2);
+        compose(10, "up -d --scale db=2");
+        compose(2, "up -d --scale web");
+        compose(5, "up -d --scale wbe=2");
+        compose(0, "run -d web");
+        assertThat(run.err).contains("files written to /out stay on the node");
+        compose(2, "cp web:/out .");
+        assertThat(run.err).contains("belt compose exec").doesNotContain("compose up");
+        compose(0, "down -t 1");
+        assertThat(run.err).contains("stop_grace_period");
+    }
 }

@@ -208,13 +208,13 @@ class DefaultClaimsTest {
     }
 
     @Test
-    void theRemedyForSeveralWritersWorks() throws IOException {
+    void theRefusalOfSeveralWritersOffersNoCommandThatCorruptsData() throws IOException {
         deploy(0, DB.formatted(""), "");
         belt(10, "service scale shop_db=2");
-        String remedy =
-                "service update --label-add belt.claims.overlap=shop_data --replicas 2 shop_db";
-        assertThat(run.err).contains("belt " + remedy);
-        belt(0, remedy);
+        assertThat(run.err)
+                .contains("Keep one replica of a database")
+                .doesNotContain("--label-add");
+        belt(0, "service update --label-add belt.claims.overlap=shop_data --replicas 2 shop_db");
     }
 
     @Test

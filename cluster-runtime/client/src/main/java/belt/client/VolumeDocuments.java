@@ -1,9 +1,11 @@
 package belt.client;
 
 import belt.model.ClaimChange;
+import belt.model.FileConflict;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Converts volume identities and reports between the model and the API's JSON.
@@ -36,7 +38,8 @@ final class VolumeDocuments {
                                         each.text("Name"),
                                         each.flag("Empty"),
                                         identity(each),
-                                        each.flag("Superseded")))
+                                        each.flag("Superseded"),
+                                        conflicts(each)))
                         .toList(),
                 report.texts("Retained"),
                 report.texts("Paths"));
@@ -51,5 +54,11 @@ final class VolumeDocuments {
                         .put(change.moving(), "Moving")
                         .put(change.adopt(), "Adopt"),
                 change.identity());
+    }
+
+    private static List<FileConflict> conflicts(JsonObject volume) {
+        return volume.objects("Conflicts").stream()
+                .map(each -> new FileConflict(each.text("Path"), each.text("Copy")))
+                .toList();
     }
 }

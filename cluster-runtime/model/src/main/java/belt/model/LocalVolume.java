@@ -1,5 +1,6 @@
 package belt.model;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A named volume on a node's own disk.
@@ -7,8 +8,22 @@ import org.jspecify.annotations.Nullable;
 /// @param empty whether it contains no files and no running container mounts it
 /// @param identity null if it has never been claimed
 /// @param superseded whether the node has learned that another copy replaced this one
+/// @param conflicts those of the last update, if the volume replaces a bind mount
 public record LocalVolume(
-        String name, boolean empty, @Nullable VolumeIdentity identity, boolean superseded) {
+        String name,
+        boolean empty,
+        @Nullable VolumeIdentity identity,
+        boolean superseded,
+        List<FileConflict> conflicts) {
+    public LocalVolume {
+        conflicts = List.copyOf(conflicts);
+    }
+
+    public LocalVolume(
+            String name, boolean empty, @Nullable VolumeIdentity identity, boolean superseded) {
+        this(name, empty, identity, superseded, List.of());
+    }
+
     /// Whether it has data that no other copy is known to have replaced.
     public boolean hasCurrentData() {
         return !empty && !superseded;

@@ -1,12 +1,25 @@
 package belt.model;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// Files of a Compose project that a node puts into the source of a mount before the container starts.
 ///
 /// @param source the {@link Mount#source} that gets the files: a volume's name, or the relative path of a read-only bind
 /// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
 /// @param seedOnly whether a volume gets the files only once, rather than with each new version
 /// @param origin the project directory from which this version was first shipped to a volume; empty if unknown
-public record ProjectMount(String source, String image, boolean seedOnly, String origin) {
+/// @param dataPaths paths in the volume that are declared as data, which updates leave alone once they are seeded
+/// @param filePaths paths in the volume that are declared as files, where a change in the project replaces a container's change
+public record ProjectMount(
+        String source,
+        String image,
+        boolean seedOnly,
+        String origin,
+        List<String> dataPaths,
+        List<String> filePaths) {
     /// The name of the bound file or directory, both in the layer and in a volume.
     public static final String CONTENT = "content";
 
@@ -16,6 +29,15 @@ public record ProjectMount(String source, String image, boolean seedOnly, String
     /// Follows the stack's name in the name of a volume that replaces a bind.
     public static final String VOLUME_INFIX = "_bind-";
 
+    public ProjectMount {
+        dataPaths = List.copyOf(dataPaths);
+        filePaths = List.copyOf(filePaths);
+    }
+
+    public ProjectMount(String source, String image, boolean seedOnly, String origin) {
+        this(source, image, seedOnly, origin, List.of(), List.of());
+    }
+
     public ProjectMount(String source, String image, boolean seedOnly) {
         this(source, image, seedOnly, "");
     }
@@ -23,5 +45,17 @@ public record ProjectMount(String source, String image, boolean seedOnly, String
     /// Whether a claim stands for a directory of its node rather than for a volume.
     public static boolean isNodePath(String claim) {
         return claim.contains(VOLUME_INFIX + "host-");
+    }
+
+    /// Identifies the files together with the rules by which they are applied.
+    public String version() {
+        return dataPaths.isEmpty() && filePaths.isEmpty() ? image : image + dataPaths + filePaths;
+    }
+
+    /// The innermost declared path that contains a path of the volume.
+    public Optional<String> findDeclared(String path) {
+        return Stream.concat(dataPaths.stream(), filePaths.stream())
+                .filter(each -> (path + "/").startsWith(each + "/"))
+                .max(Comparator.comparingInt(String::length));
     }
 }

@@ -148,6 +148,12 @@ final class Settings {
         if (value instanceof ProjectMount files) {
             // the origin is left out: another checkout is not a change
             return files.source()
+                    + (files.dataPaths().isEmpty()
+                            ? ""
+                            : ", data in " + String.join(" ", files.dataPaths()))
+                    + (files.filePaths().isEmpty()
+                            ? ""
+                            : ", files in " + String.join(" ", files.filePaths()))
                     + (files.seedOnly() ? ", seeded once, " : ", ")
                     + (files.image().isEmpty()
                             ? "empty"

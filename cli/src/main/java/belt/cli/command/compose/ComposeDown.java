@@ -31,6 +31,9 @@ final class ComposeDown implements Command {
                     .help("also delete named and anonymous volumes (risk: data-loss)");
     private final Opt<Boolean> removeOrphans =
             Opt.flag("--remove-orphans").help("also remove services that the files do not define");
+    private final Opt<Integer> stopTimeout =
+            Opt.number("-t", "SECONDS")
+                    .help("accepted for compatibility; stop_grace_period applies instead");
     private final ProjectOptions project = new ProjectOptions();
 
     @Override
@@ -41,7 +44,7 @@ final class ComposeDown implements Command {
                                 "compose down",
                                 "Remove the services and networks of a Compose project")
                         .arguments("[SERVICE…]")
-                        .options(volumes, removeOrphans)
+                        .options(volumes, removeOrphans, stopTimeout)
                         .example("belt compose down", "volumes keep their data")
                         .example(
                                 "belt compose down -v -y --accept-risk data-loss",
@@ -53,6 +56,11 @@ final class ComposeDown implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = project.name(call);
+        if (call.given(stopTimeout)) {
+            call.out()
+                    .warn(
+                            "-t has no effect: each container gets the stop_grace_period with which it was deployed (10s by default)");
+        }
         ClusterClient manager = call.apis().manager().client();
         LiveStack live = LiveStack.of(manager);
         var removal = ProjectRemoval.of(name, live, selection(call, name, manager));

@@ -15,12 +15,16 @@ import belt.core.RandomId;
 import belt.core.ShellWords;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpecBuilder;
+import belt.model.Mount;
+import belt.model.ProjectMount;
 import belt.model.ServiceName;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -71,7 +75,7 @@ final class ComposeRun implements Command {
                             "put the mount or port in another compose file, and add that with -f");
         }
         DeployOptions.Deployment deployment =
-                deploy.plan(call, project, List.of(call.argument(0)), false);
+                deploy.plan(call, project, List.of(call.argument(0)), false, Map.of());
         String service = ServiceName.of(deployment.project().spec().name(), call.argument(0));
         boolean attached = !call.has(process.detach);
         String name =
@@ -93,13 +97,37 @@ final class ComposeRun implements Command {
                                     + Risks.named(affected)
                                     + "; belt compose restart restores the deployed files");
         }
+        warnAboutOutput(call, plan, name);
         return deployment.execute(
                 call, plan, () -> attached ? attach(call, name) : detach(call, name));
+    }
+
+    private static void warnAboutOutput(Call call, StackPlan plan, String job) {
+        List<String> targets =
+                plan.steps().stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .filter(spec -> spec.name().equals(job))
+                        .flatMap(spec -> spec.container().mounts().stream())
+                        .filter(mount ->
+                                !mount.readOnly()
+                                        && mount.source().contains(ProjectMount.VOLUME_INFIX))
+                        .map(Mount::target)
+                        .toList();
+        if (!targets.isEmpty()) {
+            call.out()
+                    .warn(
+                            "files written to "
+                                    + Risks.named(targets)
+                                    + " stay on the node and are not copied to this computer. To fetch one: belt compose run --rm -T --no-deps --entrypoint cat "
+                                    + call.argument(0)
+                                    + " PATH > FILE");
+        }
     }
 
     private int attach(Call call, String job) throws InterruptedException {
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
+            BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
             return TaskConsole.run(
                     call,
                     task,

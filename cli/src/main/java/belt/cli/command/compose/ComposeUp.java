@@ -8,13 +8,18 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.LogPrinter;
 import belt.cli.command.service.RouteReport;
 import belt.cli.command.stack.StackDeploy;
+import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
+import belt.core.BeltException;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// `belt compose up`.
@@ -25,6 +30,8 @@ final class ComposeUp implements Command {
             Opt.flag("--wait").help("return when the containers are running and healthy");
     private final Opt<Boolean> recreate =
             Opt.flag("--force-recreate").help("replace containers even if nothing has changed");
+    private final Opt<List<String>> scale =
+            Opt.list("--scale", "SERVICE=N").help("run this many replicas, whatever the files say");
     private final DeployOptions deploy = new DeployOptions();
     private final ProjectOptions project = new ProjectOptions();
 
@@ -37,7 +44,7 @@ final class ComposeUp implements Command {
                                 "Create or update the services of a Compose project")
                         .arguments("[SERVICE…]")
                         .executingItsPlan()
-                        .options(detach, wait, recreate)
+                        .options(detach, wait, recreate, scale)
                         .example("belt compose up -d", "the project in this directory")
                         .example("belt compose up -d --no-deps web", "one service")
                         .example("belt compose up --plan", "what would change")
@@ -49,7 +56,7 @@ final class ComposeUp implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         DeployOptions.Deployment deployment =
-                deploy.plan(call, project, call.arguments(), call.has(recreate));
+                deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));
         StackSpec spec = deployment.project().spec();
         Set<String> named =
                 call.arguments().isEmpty()
@@ -65,6 +72,9 @@ final class ComposeUp implements Command {
                 () -> {
                     DeployedProject deployed = project.deployed(call);
                     deployed.awaitUp(services, StackPlan.deployed(plan.steps()));
+                    if (!spec.source().binds().isEmpty()) {
+                        BindConflicts.report(call.apis().recentManager(), services, call.out());
+                    }
                     if (call.has(wait)) {
                         deployed.awaitHealthy(services);
                     }
@@ -77,6 +87,22 @@ final class ComposeUp implements Command {
                     }
                     return Exit.DONE;
                 });
+    }
+
+    private Map<String, Long> replicas(Call call) {
+        var replicas = new HashMap<String, Long>();
+        for (String each : call.find(scale).orElse(List.of())) {
+            if (!each.matches("[^=]+=[0-9]{1,6}")) {
+                throw new BeltException.InvalidInput(
+                        CliProblem.BAD_ARGUMENTS,
+                        "--scale needs a service and a number, such as web=2, but got '"
+                                + each
+                                + "'");
+            }
+            String[] parts = each.split("=", 2);
+            replicas.put(parts[0], Long.parseLong(parts[1]));
+        }
+        return replicas;
     }
 
     /// Prints logs until all containers have exited.

@@ -77,13 +77,20 @@ final class DeployOptions {
 
     /// @param targets the services on the command line
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
-    Deployment plan(Call call, ProjectOptions project, List<String> targets, boolean recreate)
+    /// @param replicas overrides the files, by service
+    Deployment plan(
+            Call call,
+            ProjectOptions project,
+            List<String> targets,
+            boolean recreate,
+            Map<String, Long> replicas)
             throws InterruptedException {
         Compose compose;
         StackSpec spec;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call)) {
             compose = project.read(call, targets);
+            replicas.forEach(compose::setReplicas);
             compose.notices().forEach(call.out()::warn);
             if (compose.services().isEmpty()) {
                 throw new BeltException.InvalidInput(

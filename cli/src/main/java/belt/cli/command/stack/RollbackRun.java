@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
@@ -58,6 +59,7 @@ public final class RollbackRun {
                                     .toList();
                     if (!call.has(detach) && !changed.isEmpty()) {
                         new ConvergenceDisplay(call, call.apis()).await(changed);
+                        BindConflicts.report(call.apis().recentManager(), changed, call.out());
                     }
                     call.out().result(Result.of("stack", stack, "rolled back"), stack);
                     call.out().next("belt stack services " + stack);

@@ -14,6 +14,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
@@ -138,6 +139,7 @@ public final class StackDeploy implements Command {
         }
         printResult(call, plan);
         if (!call.has(detach)) {
+            BindConflicts.report(apis.recentManager(), wanted.services().keySet(), call.out());
             RouteReport.show(call, apis, wanted.services().keySet());
         }
         call.out().next("belt stack services " + wanted.name());

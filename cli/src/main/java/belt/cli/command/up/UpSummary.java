@@ -7,6 +7,7 @@ import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.up.ComposePart;
 import belt.operations.up.PublishedPorts;
 import belt.operations.up.UpWiring;
@@ -32,6 +33,7 @@ final class UpSummary {
             boolean changed)
             throws InterruptedException {
         ClusterClient manager = apis.manager().client();
+        BindConflicts.report(manager, compose.allServices(), call.out());
         PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
         List<Machine> machines = machines(file, clusterContext);
         if (call.out().structured()) {

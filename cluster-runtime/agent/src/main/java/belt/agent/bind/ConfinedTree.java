@@ -120,6 +120,12 @@ record ConfinedTree(Path root) {
                 });
     }
 
+    /// Whether a path exists and is anything but an empty directory.
+    boolean hasContent(String path) throws IOException {
+        return find(path).filter(found -> !found.isDirectory()).isPresent()
+                || !list(path).isEmpty();
+    }
+
     void deleteRecursively(String path) throws IOException {
         for (String name : list(path)) {
             deleteRecursively(path + "/" + name);

@@ -64,7 +64,12 @@ public final class ProjectFiles {
                             fill(
                                     mount,
                                     new ProjectMount(
-                                            files.source(), files.image(), true, files.origin()),
+                                            files.source(),
+                                            files.image(),
+                                            true,
+                                            files.origin(),
+                                            files.dataPaths(),
+                                            files.filePaths()),
                                     user);
                     mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
                 } else {

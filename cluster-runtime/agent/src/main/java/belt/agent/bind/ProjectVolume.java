@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// A volume that replaces a writable bind. Containers see only its entry `content`, which appears atomically when the volume is seeded. The record
@@ -51,14 +52,14 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
         List<Started> started =
                 user.temporary()
                         ? List.of()
-                        : List.of(new Started(user.service(), mount.image(), user.revision()));
+                        : List.of(new Started(user.service(), mount.version(), user.revision()));
         if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
             try (Staging staging = staging()) {
                 unpack(mount, staging);
                 staging.publish(content);
                 save(
                         new Shipped(
-                                mount.image(),
+                                mount.version(),
                                 staging.entries(),
                                 List.of(),
                                 started,
@@ -75,11 +76,11 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                 last.services().stream()
                         .filter(each ->
                                 each.service().equals(user.service())
-                                        && each.image().equals(mount.image()))
+                                        && each.image().equals(mount.version()))
                         .findFirst();
         boolean known = last.pending().isEmpty() && previous.isPresent();
 
-        boolean current = last.image().equals(mount.image());
+        boolean current = last.image().equals(mount.version());
         if (known
                 && (previous.orElseThrow().revision() >= user.revision()
                         || (!last.temporary() && !current))) {
@@ -94,7 +95,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                         .filter(each -> !each.service().equals(user.service()));
         save(
                 new Shipped(
-                        mount.image(),
+                        mount.version(),
                         entries,
                         List.of(),
                         Stream.concat(others, started.stream()).toList(),
@@ -116,15 +117,33 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                             last.services(),
                             last.origin(),
                             last.temporary()));
-            new TreeUpdate(
-                            new ConfinedTree(data),
-                            staging,
-                            clock.instant(),
-                            !mount.origin().isEmpty() && mount.origin().equals(last.origin()))
-                    .apply(before);
+            TreeUpdate.Result result =
+                    new TreeUpdate(
+                                    new ConfinedTree(data),
+                                    staging,
+                                    clock.instant(),
+                                    !mount.origin().isEmpty()
+                                            && mount.origin().equals(last.origin()),
+                                    mount,
+                                    seeded(mount, last))
+                            .apply(before);
+            ConflictFile.write(data, result.conflicts());
             staging.sync();
-            return staging.entries();
+            return result.entries();
         }
+    }
+
+    /// The data paths that were shipped before or that containers have filled. The content of an interrupted seeding does not count.
+    private Set<String> seeded(ProjectMount mount, Shipped last) throws IOException {
+        var tree = new ConfinedTree(data);
+        var seeded = new HashSet<String>();
+        for (String path : mount.dataPaths()) {
+            if (last.entries().stream().anyMatch(each -> each.path().equals(path))
+                    || (last.pending().isEmpty() && tree.hasContent(path))) {
+                seeded.add(path);
+            }
+        }
+        return seeded;
     }
 
     /// The shipped entries, including the part of an interrupted update that took effect.

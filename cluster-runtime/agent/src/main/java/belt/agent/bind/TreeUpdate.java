@@ -1,6 +1,8 @@
 package belt.agent.bind;
 
 import belt.model.DatabaseFiles;
+import belt.model.FileConflict;
+import belt.model.ProjectMount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +27,14 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param now names the directories that receive replaced and removed entries
 /// @param sameOrigin whether both versions come from one checkout, so that a different owner is intended
-record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameOrigin) {
+/// @param seeded the mount's data paths that must be left alone
+record TreeUpdate(
+        ConfinedTree tree,
+        Staging staging,
+        Instant now,
+        boolean sameOrigin,
+        ProjectMount mount,
+        Set<String> seeded) {
     private static final String REPLACED = "replaced";
     private static final String REMOVED = "removed";
 
@@ -38,9 +49,16 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameO
         return map;
     }
 
-    void apply(NavigableMap<String, TreeEntry> before) throws IOException {
+    /// @param entries the base of the next update; a path that was skipped retains its earlier entry, so that its change stays outstanding
+    record Result(List<TreeEntry> entries, List<FileConflict> conflicts) {}
+
+    Result apply(NavigableMap<String, TreeEntry> before) throws IOException {
         expireRemoved();
         Map<String, TreeEntry> after = byPath(staging.entries());
+        after.keySet().removeIf(this::isData);
+        before.values().stream()
+                .filter(old -> isData(old.path()))
+                .forEach(old -> after.put(old.path(), old));
         for (TreeEntry old : before.descendingMap().values()) {
             if (!after.containsKey(old.path())
                     && !DatabaseFiles.isDatabase(old.path())
@@ -61,14 +79,41 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameO
                 changed.addAll(ConfinedTree.parents(entry.path()));
             }
         }
+        var entries = new ArrayList<TreeEntry>();
+        var conflicts = new ArrayList<FileConflict>();
+        var kept = new HashSet<String>();
         for (TreeEntry entry : after.values()) {
-            if (changed.contains(entry.path())) {
-                put(entry, before.get(entry.path()));
+            String path = entry.path();
+            TreeEntry old = before.get(path);
+            if (ConfinedTree.parents(path).stream().anyMatch(kept::contains)) {
+                kept.add(path);
+            } else if (changed.contains(path)) {
+                Optional<FileConflict> conflict = put(entry, old);
+                conflict.ifPresent(conflicts::add);
+                if (conflict.filter(FileConflict::kept).isPresent()) {
+                    kept.add(path);
+                }
+            }
+            if (!kept.contains(path)) {
+                entries.add(entry);
+            } else if (old != null) {
+                entries.add(old);
             }
         }
+        return new Result(entries, conflicts);
     }
 
-    private void put(TreeEntry entry, @Nullable TreeEntry old) throws IOException {
+    private boolean isData(String path) {
+        return mount.findDeclared(path).filter(seeded::contains).isPresent();
+    }
+
+    private boolean mayReplace(String path) {
+        return mount.findDeclared(path).filter(mount.filePaths()::contains).isPresent()
+                && seeded.stream().noneMatch(data -> data.startsWith(path + "/"));
+    }
+
+    private Optional<FileConflict> put(TreeEntry entry, @Nullable TreeEntry old)
+            throws IOException {
         String path = entry.path();
         Path staged = staging.file(path);
         String current = tree.content(path);
@@ -82,7 +127,7 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameO
             } else if (old != null && old.mode() != entry.mode()) {
                 tree.copyPermissions(staged, path);
             }
-            return;
+            return Optional.empty();
         }
         boolean untouched =
                 current.equals(entry.content()) || (old != null && current.equals(old.content()));
@@ -95,8 +140,17 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameO
                     && tree.find(path).filter(PosixFileAttributes::isRegularFile).isPresent()) {
                 tree.copyOwner(staged, path);
             }
-            return; // only the owner or mode differs, as in another checkout
+            return Optional.empty(); // only the owner or mode differs, as in another checkout
         }
+        boolean written =
+                (!untouched || current.equals(TreeEntry.DIRECTORY)) && tree.hasContent(path);
+        if (written && !mayReplace(path)) {
+            LOG.warn(
+                    "{} is not updated, because a container has changed it",
+                    tree.root().resolve(path));
+            return Optional.of(new FileConflict(path, ""));
+        }
+        String copy = "";
         PosixFileAttributes present = tree.find(path).orElse(null);
         if (present != null) {
             if (!entry.isLink()
@@ -107,13 +161,15 @@ record TreeUpdate(ConfinedTree tree, Staging staging, Instant now, boolean sameO
                 Files.setAttribute(staged, "posix:group", present.group());
             }
             if (!untouched || present.isDirectory() || entry.isDirectory()) {
-                Path copy = tree.root().resolve(setAside(path, REPLACED));
+                copy = setAside(path, REPLACED);
                 LOG.warn(
-                        "the project replaces a file that a container has changed; its previous content is in {}",
-                        copy);
+                        "the project replaces {}; its previous content is in {}",
+                        path,
+                        tree.root().resolve(copy));
             }
         }
         tree.moveIn(staged, path);
+        return written ? Optional.of(new FileConflict(path, copy)) : Optional.empty();
     }
 
     private static boolean hasNewOwner(TreeEntry entry, TreeEntry old) {

@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.agent.bind.ConflictFile;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
@@ -12,6 +13,7 @@ import belt.model.CopyMetadata.State;
 import belt.model.InactiveCopy;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +75,10 @@ final class VolumeListing {
                                         !mounted.contains(volume.name())
                                                 && VolumeStorage.isEmpty(volume),
                                         file.map(IdentityFile::identity).orElse(null),
-                                        file.filter(IdentityFile::superseded).isPresent()));
+                                        file.filter(IdentityFile::superseded).isPresent(),
+                                        volume.name().contains(ProjectMount.VOLUME_INFIX)
+                                                ? ConflictFile.read(volume.mountpoint())
+                                                : List.of()));
                     }
                     return new NodeVolumes(
                             volumes,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.model.FileConflict;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import java.io.ByteArrayInputStream;
@@ -83,15 +84,17 @@ class ProjectVolumeTest {
                 layers.add("", "/page=2", "/state=1", "/both=2", "/app.db=2", "/app.db-wal=2"),
                 false);
         assertThat(content.resolve("page")).hasContent("2");
-        assertThat(content.resolve("both")).hasContent("2");
-        assertThat(data.resolve("replaced/" + Instant.EPOCH + "/content/both"))
-                .hasContent("written");
+        assertThat(content.resolve("both")).hasContent("written");
+        assertThat(ConflictFile.read(data)).containsExactly(new FileConflict("content/both", ""));
         assertThat(content.resolve("old/gone")).doesNotExist();
         assertThat(content.resolve("app.db-wal")).doesNotExist();
         assertThat(List.of("state", "app.db", "old/edited", "upload"))
                 .allSatisfy(file -> assertThat(content.resolve(file)).hasContent("written"));
         start("web", first, false);
         assertThat(content.resolve("page")).hasContent("1");
+        assertThat(content.resolve("both")).hasContent("written");
+        assertThat(ConflictFile.read(data))
+                .containsExactly(new FileConflict("content/old/edited", ""));
         assertThat(content.resolve("upload")).hasContent("written");
     }
 
@@ -110,7 +113,7 @@ class ProjectVolumeTest {
         start("web", first, false);
         Files.writeString(content.resolve("z"), "written");
         Files.writeString(data.resolve("replaced"), "makes the update fail at z");
-        assertThatThrownBy(() -> start("web", layers.add("", "/a=2", "/c=2", "/z=2"), false))
+        assertThatThrownBy(() -> startAsFiles(layers.add("", "/a=2", "/c=2", "/z=2")))
                 .isInstanceOf(IOException.class);
         assertThat(content.resolve("a")).hasContent("2");
         start("web", first, false);
@@ -128,6 +131,8 @@ class ProjectVolumeTest {
         start("web", "", true);
         Files.createSymbolicLink(content.resolve("dir"), outside);
         start("web", layers.add("", "/dir", "/dir/a=1"), false);
+        assertThat(content.resolve("dir")).isSymbolicLink();
+        startAsFiles(layers.add("", "/dir", "/dir/a=1"));
         assertThat(content.resolve("dir/a")).hasContent("1");
         assertThat(outside).isEmptyDirectory();
     }
@@ -139,7 +144,7 @@ class ProjectVolumeTest {
         Files.writeString(content.resolve("a"), "written");
         Files.createSymbolicLink(data.resolve("replaced"), outside);
 
-        assertThatThrownBy(() -> start("web", layers.add("", "/a=2"), false))
+        assertThatThrownBy(() -> startAsFiles(layers.add("", "/a=2")))
                 .isInstanceOf(IOException.class);
         assertThat(outside).isEmptyDirectory();
         assertThat(content.resolve("a")).hasContent("written");
@@ -271,5 +276,59 @@ class ProjectVolumeTest {
         start(new FileUser("worker", 2, false), first, "");
         start(new FileUser("web", 2, false), second, "");
         assertThat(content).hasContent("2");
+    }
+
+    private void startAsFiles(String image, String... dataPaths) throws Exception {
+        new ProjectVolume(data, layers, InstantSource.fixed(Instant.EPOCH))
+                .provide(
+                        new ProjectMount(
+                                "v", image, false, "", List.of(dataPaths), List.of("content")),
+                        new FileUser("web", 1, false));
+    }
+
+    @Test
+    void aConflictLastsUntilThePathIsDeclaredAsFiles() throws Exception {
+        start("web", layers.add("", "/dir"), false);
+        Files.writeString(content.resolve("added"), "written");
+        Files.writeString(content.resolve("dir/upload"), "written");
+        start("web", layers.add("", "/added=1", "/dir=file"), false);
+        String last = layers.add("", "/added=1", "/dir=file", "/other=1");
+        start("web", last, false);
+        assertThat(content.resolve("dir/upload")).hasContent("written");
+        assertThat(ConflictFile.read(data))
+                .containsExactly(
+                        new FileConflict("content/added", ""), new FileConflict("content/dir", ""));
+
+        startAsFiles(last);
+        assertThat(content.resolve("added")).hasContent("1");
+        assertThat(data.resolve(ConflictFile.read(data).getFirst().copy())).hasContent("written");
+    }
+
+    @Test
+    void aPathThatBecomesDataIsLeftAloneAndANewOneIsSeededOnce() throws Exception {
+        String first = layers.add("", "/data", "/data/orders=1", "/data/seed=1", "/data2=1");
+        start("web", first, false);
+        Files.writeString(content.resolve("data/orders"), "written");
+        new ProjectVolume(data, layers, Clock.systemUTC()).createIfMissing("content/new");
+        String[] paths = {"content/data", "content/new"};
+        startAsFiles(
+                layers.add(
+                        "",
+                        "/data",
+                        "/data/orders=2",
+                        "/data/local=2",
+                        "/data2=2",
+                        "/new",
+                        "/new/a=2"),
+                paths);
+        assertThat(ConflictFile.read(data)).isEmpty();
+        startAsFiles(layers.add("", "/data2=3", "/new", "/new/a=3"), paths);
+        assertThat(content.resolve("data2")).hasContent("3");
+        assertThat(content.resolve("new/a")).hasContent("2");
+        assertThat(content.resolve("data").toFile().list())
+                .containsExactlyInAnyOrder("orders", "seed");
+
+        start("web", first, false);
+        assertThat(content.resolve("data/orders")).hasContent("written");
     }
 }

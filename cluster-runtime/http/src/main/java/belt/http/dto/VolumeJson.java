@@ -1,5 +1,6 @@
 package belt.http.dto;
 
+import belt.model.FileConflict;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
@@ -39,6 +40,9 @@ public final class VolumeJson {
                             o.flag("Empty", volume.empty());
                             writeIdentity(o, volume.identity());
                             o.flagIfTrue("Superseded", volume.superseded());
+                            if (!volume.conflicts().isEmpty()) {
+                                o.array("Conflicts", volume.conflicts(), VolumeJson::writeConflict);
+                            }
                         }));
         json.textsIfAny("Retained", held.retained());
         json.textsIfAny("Paths", held.paths());
@@ -71,5 +75,12 @@ public final class VolumeJson {
                     "the ID and Copy of a volume identity must be 1 to 64 lowercase letters or digits");
         }
         return identity;
+    }
+
+    private static void writeConflict(JsonWriter json, FileConflict conflict) {
+        json.object(o -> {
+            o.text("Path", conflict.path());
+            o.textIfAny("Copy", conflict.copy());
+        });
     }
 }

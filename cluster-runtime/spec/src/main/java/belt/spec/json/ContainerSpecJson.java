@@ -246,7 +246,9 @@ final class ContainerSpecJson {
                 files.text("Source"),
                 files.text("Image"),
                 files.flag("SeedOnly"),
-                files.text("Origin"));
+                files.text("Origin"),
+                files.texts("DataPaths"),
+                files.texts("FilePaths"));
     }
 
     private static void projectMount(JsonWriter out, ProjectMount files) {
@@ -255,6 +257,8 @@ final class ContainerSpecJson {
             o.textIfAny("Image", files.image());
             o.flagIfTrue("SeedOnly", files.seedOnly());
             o.textIfAny("Origin", files.origin());
+            o.textsIfAny("DataPaths", files.dataPaths());
+            o.textsIfAny("FilePaths", files.filePaths());
         });
     }
 

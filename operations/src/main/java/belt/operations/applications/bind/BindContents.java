@@ -135,16 +135,32 @@ final class BindContents {
             return state.findDeployed(volume).orElse(new ProjectMount(volume, "", true));
         }
         BindImage image = read(bind, root, false);
+        List<Path> data = declaredIn(root, BindKind.DATA);
+        List<Path> files = declaredIn(root, BindKind.FILES);
         sources.add(
                 new BindPlan.Source(
                         path,
                         "files, shipped to volume "
                                 + volume
                                 + ", which keeps what containers write"
+                                + (files.isEmpty()
+                                        ? ""
+                                        : " unless the same file changes in "
+                                                + String.join(
+                                                        ", ",
+                                                        files.stream()
+                                                                .map(bind::relative)
+                                                                .toList()))
                                 + (state.volumes().contains(volume)
                                         ? ""
                                         : " (with :ro it needs no volume)"),
                         image));
+        data.forEach(each ->
+                sources.add(
+                        new BindPlan.Source(
+                                bind.relative(each),
+                                "data in volume " + volume + ", never overwritten",
+                                null)));
         Optional<ProjectMount> unchanged =
                 state.deployed(volume)
                         .filter(each -> each.image().equals(image.reference()))
@@ -160,7 +176,27 @@ final class BindContents {
                 volume,
                 image.reference(),
                 false,
-                unchanged.map(ProjectMount::origin).orElse(bind.project().toString()));
+                unchanged.map(ProjectMount::origin).orElse(bind.project().toString()),
+                inVolume(root, data),
+                inVolume(root, files));
+    }
+
+    /// The sources in a volume whose mounts declare this kind.
+    private List<Path> declaredIn(Path root, BindKind kind) {
+        return binds.stream().collect(Collectors.groupingBy(Bind::source)).entrySet().stream()
+                .filter(each ->
+                        VolumeLayout.findDeclared(each.getValue()).equals(Optional.of(kind)))
+                .map(Map.Entry::getKey)
+                .filter(source -> layout.findEnclosing(source).equals(Optional.of(root)))
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> inVolume(Path root, List<Path> paths) {
+        return paths.stream()
+                .map(path ->
+                        Path.of(ProjectMount.CONTENT).resolve(root.relativize(path)).toString())
+                .toList();
     }
 
     private Optional<String> findOtherOrigin(Bind bind, String volume) {
@@ -172,6 +208,11 @@ final class BindContents {
     private ProjectMount data(Bind bind, Path root, String volume) {
         String path = bind.relative(root);
         String description = "data in volume " + volume;
+        for (Path files : declaredIn(root, BindKind.FILES)) {
+            notices.accept(
+                    "%s is not shipped despite x-belt: {bind: files}, because it is part of the data in volume %s. To ship it, move it out of %s and change the mount's source"
+                            .formatted(bind.relative(files), volume, path));
+        }
         Optional<ProjectMount> deployed = state.findDeployed(volume);
         if (deployed.isPresent() || state.populated().contains(volume)) {
             findOtherOrigin(bind, volume)

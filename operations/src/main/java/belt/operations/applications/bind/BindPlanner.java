@@ -189,6 +189,11 @@ final class BindPlanner {
                                         .formatted(spec.name(), bind.mount().target()));
                         return spec;
                     }
+                    if (replicas && volume.kind() == BindKind.DATA && !bind.mount().readOnly()) {
+                        notices.add(
+                                "the replicas of %s all write to %s; keep one replica if that is a database"
+                                        .formatted(spec.name(), bind.mount().target()));
+                    }
                     // replicas share a bind, as they do under Compose
                     return withListed(
                             replicas ? withListed(spec, ClaimLabel.OVERLAP, volume) : spec,

@@ -1,7 +1,9 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.core.BeltException;
 import belt.operations.applications.image.BuildDefinition;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,5 +118,16 @@ public record Compose(
     /// The names of a section's entries.
     public Set<String> keys(String section) {
         return section(section).keySet();
+    }
+
+    /// Overrides the number of replicas that the files give a service.
+    public void setReplicas(String service, long replicas) {
+        ProjectReader.requireService(name(), services(), service);
+        if (content.text("services", service, "deploy", "mode").startsWith("global")) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "service " + service + " is global, so it cannot be scaled");
+        }
+        content.put(replicas, "services", service, "deploy", "replicas");
     }
 }

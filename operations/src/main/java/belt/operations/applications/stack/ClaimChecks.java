@@ -1,8 +1,8 @@
 package belt.operations.applications.stack;
 
 import belt.core.BeltException;
-import belt.core.ShellWords;
 import belt.core.StackLabel;
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
@@ -162,9 +162,14 @@ record ClaimChecks(VolumeState state) {
             SingleWriterRule rule, String volume, ClaimRequest.Origin origin) {
         var problem =
                 new BeltException.Refused(StackProblem.SEVERAL_WRITERS, rule.describe(volume));
-        String advice = "nothing was changed. If they may share the files, ";
+        String advice =
+                "nothing was changed. Keep one replica of a database. Only if the files tolerate several writers, as uploads do, ";
         String label = rule.overlapLabel(volume);
         ServiceSpec spec = rule.wanted().spec();
+        if (origin == ClaimRequest.Origin.COMMAND && volume.contains(ProjectMount.VOLUME_INFIX)) {
+            return problem.withDetail(
+                    advice + "set deploy.replicas in the compose file and deploy it");
+        }
         return switch (origin) {
             case COMPOSE ->
                     problem.withDetail(
@@ -177,25 +182,14 @@ record ClaimChecks(VolumeState state) {
                                     + label.replaceFirst("=", ": ")
                                     + " to the service's labels");
             case COMMAND ->
-                    rule.lastRun() == null
-                            ? problem.withDetail(advice + "add --label " + label)
-                            : problem.withDetail(
-                                            advice
-                                                    + "allow that with an update"
-                                                    + (spec.labels().containsKey(StackLabel.NAME)
-                                                            ? ", and set x-belt: {overlap: true} on the volume in the compose file"
-                                                            : ""))
-                                    .withRemedy(
-                                            ShellWords.join(
-                                                    List.of(
-                                                            "belt",
-                                                            "service",
-                                                            "update",
-                                                            "--label-add",
-                                                            label,
-                                                            "--replicas",
-                                                            Long.toString(spec.replicas()),
-                                                            spec.name())));
+                    problem.withDetail(
+                            advice
+                                    + (rule.lastRun() == null
+                                            ? "add --label " + label
+                                            : spec.labels().containsKey(StackLabel.NAME)
+                                                    ? "set x-belt: {overlap: true} on the volume in the compose file"
+                                                    : "update the service with --label-add "
+                                                            + label));
         };
     }
 

@@ -259,4 +259,14 @@ class BindPlanTest {
                 .contains("--entrypoint chown s0 -R UID:GID /var/lib/grafana");
         assertThat(plan(mount).services()).isEqualTo(first.services());
     }
+
+    @Test
+    void reportsThatFilesInsideExistingDataAreNotShipped() throws IOException {
+        existing("shop_bind-data-v");
+        write("v/conf/a", "x");
+        assertThat(
+                        plan("./v:/v, {type: bind, source: ./v/conf, target: /c, x-belt: {bind: files}}")
+                                .notices())
+                .anyMatch(text -> text.startsWith("./v/conf is not shipped"));
+    }
 }

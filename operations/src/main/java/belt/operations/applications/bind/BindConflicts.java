@@ -1,0 +1,96 @@
+package belt.operations.applications.bind;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.StackLabel;
+import belt.model.FileConflict;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import belt.operations.workspace.invocation.Reporter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/// Tells the operator about files that both the project and a container have changed. Only the nodes know them, once tasks have started.
+public final class BindConflicts {
+    private BindConflicts() {}
+
+    /// @param services the names of those that were deployed
+    public static void report(ClusterClient manager, Collection<String> services, Reporter out) {
+        var volumes = new HashMap<String, Path>();
+        var nodes = new TreeSet<String>();
+        for (ServiceSummary service : manager.services().list()) {
+            Map<String, Path> updated = updatedVolumes(service.spec());
+            if (services.contains(service.name()) && !updated.isEmpty()) {
+                volumes.putAll(updated);
+                manager.tasks().sample(service, Map.of()).tasks().stream()
+                        .filter(task ->
+                                !task.nodeId().isEmpty()
+                                        && (service.isJob()
+                                                || task.running()
+                                                || !task.desired().terminal()))
+                        .forEach(task -> nodes.add(task.nodeId()));
+            }
+        }
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Map<String, NodeVolumes> reports = manager.volumes().survey(List.copyOf(nodes));
+        if (!reports.keySet().containsAll(nodes)) {
+            out.warnOnce(
+                    "a node did not report whether it has updated all files of the bind mounts; deploy again to check");
+        }
+        for (NodeVolumes report : reports.values()) {
+            for (LocalVolume volume : report.volumes()) {
+                Path source = volumes.get(volume.name());
+                if (source != null && volume.hasCurrentData()) {
+                    describe(source, volume).forEach(out::warnOnce);
+                }
+            }
+        }
+    }
+
+    /// The source in the project of each volume that gets new versions.
+    private static Map<String, Path> updatedVolumes(ServiceSpec spec) {
+        var sources = new HashMap<String, Path>();
+        spec.container().projectMounts().stream()
+                .filter(mount -> !mount.seedOnly())
+                .flatMap(mount ->
+                        BindVolume.find(
+                                spec.labels().getOrDefault(StackLabel.NAME, ""), mount.source())
+                                .stream())
+                .forEach(volume -> sources.put(volume.name(), volume.path()));
+        return sources;
+    }
+
+    private static List<String> describe(Path source, LocalVolume volume) {
+        var lines = new ArrayList<String>();
+        for (FileConflict conflict : volume.conflicts()) {
+            String path =
+                    Path.of(".").resolve(source)
+                            + conflict.path().replaceFirst("^" + ProjectMount.CONTENT, "");
+            lines.add(
+                    conflict.kept()
+                            ? path + " was not updated, because a container has changed it"
+                            : "%s replaced a container's version, which is now %s in volume %s"
+                                    .formatted(path, conflict.copy(), volume.name()));
+        }
+        if (lines.size() >= FileConflict.MAX_REPORTED) {
+            lines.add(
+                    "volume "
+                            + volume.name()
+                            + " may have more such files; the log of beltd on its node lists all");
+        }
+        if (volume.conflicts().stream().anyMatch(FileConflict::kept)) {
+            lines.add(
+                    "mount such a path with x-belt: {bind: data} to keep the container's version, or with {bind: files} to replace it");
+        }
+        return lines;
+    }
+}
