@@ -150,6 +150,99 @@ class ComposeCommandsTest {
     }
 
     @Test
+    void internalNetworksKeepPortsClosed() throws IOException {
+        run.belt(0, "network", "create", "--internal", "shared");
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                networks: {back: {internal: true}, shared: {external: true}, front: {}}
+                services:
+                  db: {image: hello, ports: ["9000:80"], networks: [back, shared]}
+                  cache: {image: hello, ports: ["9002:80"], networks: [back]}
+                  web: {image: hello, ports: ["9001:80"], networks: [back, front]}
+                """);
+        run.belt(0, "stack", "deploy", "--plan", "shop");
+        assertThat(run.out).contains("9000:80");
+        compose(0, "up -d");
+        assertThat(run.err)
+                .contains("the ports of shop_db are not published")
+                .doesNotContain("9002");
+        assertThat(cluster.api().services().require("shop_db").spec().ports()).isEmpty();
+        assertThat(cluster.api().services().require("shop_web").spec().ports()).hasSize(1);
+    }
+
+    @Test
+    void aRollbackAsksBeforeItReopensAPort() throws IOException {
+        for (String port : List.of("'9000:80'", "'9001:80'", "'127.0.0.1::80'", "'9002:80'", "")) {
+            write("db: {image: hello, ports: [" + port + "]}");
+            compose(0, "up -d");
+        }
+        for (String port : List.of("9002:80", "9001:80")) {
+            compose(10, "rollback -d -y");
+            assertThat(run.err).contains(port + "/tcp of shop_db", "expose");
+            assertThat(cluster.api().services().require("shop_db").spec().ports()).isEmpty();
+            compose(0, "rollback -d -y --accept-risk expose");
+            compose(0, "rollback -d -y");
+        }
+    }
+
+    @Test
+    void plansShowNoFreeText() throws IOException {
+        String file =
+                """
+                volumes: {share: {driver_opts: {type: cifs, device: //nas/a, o: "a=b,c=VALUE"}}}
+                services:
+                  db:
+                    image: hello
+                    entrypoint: [sh, -c, "login VALUE"]
+                    command: [VALUE]
+                    environment: {ANY: "env:VALUE", URL: "redis://:VALUE@redis"}
+                    healthcheck: {test: "redis-cli -a VALUE ping"}
+                    labels: {users: VALUE}
+                    deploy: {labels: {users: VALUE}}
+                    logging: {driver: splunk, options: {any: VALUE}}
+                    networks: {default: {driver_opts: {any: VALUE}}}
+                    volumes: ["share:/share"]
+                """;
+        Files.writeString(folder.resolve("compose.yaml"), file.replace("VALUE", "hunter1"));
+        assertThat(compose(0, "up -d") + run.err).doesNotContain("hunter");
+        Files.writeString(folder.resolve("compose.yaml"), file.replace("VALUE", "hunter2"));
+        for (String line : List.of("up --plan", "up --plan -o json", "up -d", "rollback --plan")) {
+            assertThat(compose(0, line) + run.err)
+                    .contains("ANY=[REDACTED]", "healthcheck.test")
+                    .doesNotContain("hunter");
+        }
+    }
+
+    @Test
+    void warnsThatLocalhostNeedsACommonNode() throws IOException {
+        String services =
+                """
+                proxy: {image: hello, network_mode: host, deploy: {placement: {constraints: [node.hostname==node1]}}}
+                web: {image: hello, ports: ["127.0.0.1:8081:80"], deploy: {placement: {constraints: [RULE]}}}
+                public: {image: hello, ports: ["8082:80"]}
+                """;
+        write(services.replace("RULE", ""));
+        compose(0, "up --plan");
+        assertThat(run.err).contains("reaches shop_web through localhost");
+        write(services.replace("RULE", "node.hostname == node1"));
+        compose(0, "up --plan");
+        assertThat(run.err).doesNotContain("through localhost");
+    }
+
+    @Test
+    void logsAreInOrderAcrossTasks() throws IOException {
+        write("web: {image: hello, scale: 2}");
+        compose(0, "up --wait");
+        for (int i = 0; i < 6; i++) {
+            tasks("web").get(i % 2).print("line " + i);
+        }
+        assertThat(compose(0, "logs -n 3 --no-log-prefix").lines())
+                .containsExactly("line 0", "line 1", "line 2", "line 3", "line 4", "line 5");
+        assertThat(compose(0, "logs -t")).endsWith("Z line 5\n");
+    }
+
+    @Test
     void warnsThatTheDockerSocketShowsOneNode() throws IOException {
         write("proxy: {image: hello, volumes: ['/var/run/docker.sock:/var/run/docker.sock']}");
         compose(0, "up --plan");

@@ -79,7 +79,10 @@ public final class LogStream implements AutoCloseable {
     }
 
     private Line line(boolean error, String frame) {
-        String timestamp = timestamps ? frame.substring(0, frame.indexOf(' ') + 1) : "";
+        String timestamp =
+                timestamps && !frame.startsWith(PREFIX)
+                        ? frame.substring(0, frame.indexOf(' ') + 1)
+                        : "";
         String text = frame.substring(timestamp.length());
         String line = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
         int space = line.indexOf(' ');

@@ -7,6 +7,7 @@ import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
+import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.stack.PortExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
@@ -473,7 +474,7 @@ public sealed interface UpStep extends Step<UpTarget> {
     }
 
     private static String describe(ServiceSpec wanted) {
-        var text = new StringBuilder(wanted.program());
+        var text = new StringBuilder(SpecDiff.program(wanted));
         text.append(
                 wanted.global()
                         ? ", one on every node"

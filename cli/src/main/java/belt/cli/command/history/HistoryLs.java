@@ -12,7 +12,6 @@ import belt.core.Words;
 import belt.model.Deployment;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.diagnosis.history.ChangeGroup;
-import belt.spec.SpecChanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -110,7 +109,7 @@ final class HistoryLs implements Command {
         if (entry.isCreation() || entry.isRemoval()) {
             return object + (entry.isCreation() ? " created" : " removed");
         }
-        List<String> lines = SpecDiff.lines(SpecChanges.of(entry.edit()));
+        List<String> lines = SpecDiff.lines(entry.edit());
         if (lines.isEmpty()) { // the order of a list is no line of a difference
             return object + (entry.isUnchanged() ? " unchanged" : " changed");
         }

@@ -33,7 +33,7 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                     "secret create",
                     "config create");
 
-    /// New images, environment values and replica counts, which all releases print alike except for the field's name.
+    /// New images, names of variables and replica counts, which all releases print alike except for the field's name.
     private static final Pattern NEW_VALUE =
             Pattern.compile(
                     "  \\+ (?:image|environment|deploy\\.replicas"
@@ -82,7 +82,7 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
         return lines.stream()
                 .map(NEW_VALUE::matcher)
                 .filter(Matcher::matches)
-                .map(value -> value.group(1))
+                .map(value -> value.group(1).split("=", 2)[0])
                 .sorted()
                 .toList();
     }

@@ -11,6 +11,7 @@ import belt.core.Deadline;
 import belt.operations.applications.service.TaskName;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Prints the logs of a task or of several services, each line with the name of its task.
@@ -68,7 +70,9 @@ public final class LogPrinter {
         BeltException.OperationFailed incomplete = null;
         for (ServiceSummary service : services.get()) {
             try {
-                printService(service.id());
+                printInOrder(
+                        openWithTimestamps(service),
+                        new LogBacklog(query.timestamps(), this::printLine));
             } catch (BeltException.OperationFailed e) {
                 incomplete = e; // an unavailable node must not hide the logs of other services
             }
@@ -81,6 +85,8 @@ public final class LogPrinter {
     private void follow(Supplier<List<ServiceSummary>> services, Deadline.Condition finished)
             throws InterruptedException {
         var streams = new HashMap<String, LogStream>();
+        var backlogs = new ArrayList<LogBacklog>();
+        // a result of true means that a stream has ended
         var readers = new ExecutorCompletionService<Boolean>(Thread::startVirtualThread);
         try {
             int ended = 0;
@@ -89,15 +95,24 @@ public final class LogPrinter {
                 last = finished.holds();
                 for (ServiceSummary service : services.get()) {
                     if (!streams.containsKey(service.id())) {
-                        LogStream log = client.logs().service(service.id(), query);
+                        LogStream log = openWithTimestamps(service);
                         streams.put(service.id(), log);
-                        var _ = readers.submit(() -> print(log), true);
+                        var backlog = new LogBacklog(query.timestamps(), this::printLine);
+                        backlogs.add(backlog);
+                        var _ = readers.submit(() -> printInOrder(log, backlog), true);
+                        var _ =
+                                readers.submit(() -> {
+                                    backlog.releaseWhenQuiet();
+                                    return false;
+                                });
                     }
                 }
                 Future<Boolean> reader =
                         readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                while (reader != null && !reader.get()) {
+                    reader = readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                }
                 if (reader != null) {
-                    reader.get();
                     ended++;
                 }
             } while (!last && ended < streams.size() && !out.checkError());
@@ -107,24 +122,46 @@ public final class LogPrinter {
                     : new IllegalStateException(e);
         } finally {
             streams.values().forEach(LogStream::close);
+            backlogs.forEach(LogBacklog::release);
+        }
+    }
+
+    private LogStream openWithTimestamps(ServiceSummary service) {
+        return client.logs()
+                .service(
+                        service.id(),
+                        new LogClient.Query(query.tail(), query.follow(), query.since(), true));
+    }
+
+    private void printInOrder(LogStream log, LogBacklog backlog) {
+        try {
+            read(log, backlog::add);
+        } finally {
+            backlog.release();
         }
     }
 
     private void print(LogStream log) {
+        read(log, this::printLine);
+    }
+
+    private void read(LogStream log, Consumer<LogStream.Line> consumer) {
         try (log) {
             for (var line = log.next(); line.isPresent(); line = log.next()) {
-                PrintStream to = line.get().error() ? err : out;
-                String prefix =
-                        prefixed
-                                ? taskNames.computeIfAbsent(line.get().taskId(), this::name)
-                                        + "    | "
-                                : "";
-                to.println(prefix + line.get().text());
-                if (to.checkError()) {
+                consumer.accept(line.get());
+                if ((line.get().error() ? err : out).checkError()) {
                     return; // the reader of a pipe has exited
                 }
             }
         }
+    }
+
+    private void printLine(LogStream.Line line) {
+        String prefix =
+                prefixed ? taskNames.computeIfAbsent(line.taskId(), this::name) + "    | " : "";
+        PrintStream to = line.error() ? err : out;
+        to.println(prefix + line.text());
+        to.flush();
     }
 
     /// For example `web.1.k2j5q0x8y1ab@node1`.

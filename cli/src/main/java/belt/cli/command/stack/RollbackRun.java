@@ -14,6 +14,8 @@ import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.Map;
 
@@ -47,6 +49,7 @@ public final class RollbackRun {
                 .guarded(
                         new RelocationGuard(call, rollback.relocation()),
                         RelocationGuard::confirmUpdate)
+                .guarded(() -> confirmOpening(call, rollback.openedPorts()))
                 .asking("Roll back stack " + stack + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during("belt stack rollback " + stack)) {
@@ -64,5 +67,14 @@ public final class RollbackRun {
                     call.out().result(Result.of("stack", stack, "rolled back"), stack);
                     call.out().next("belt stack services " + stack);
                 });
+    }
+
+    private static void confirmOpening(Call call, List<String> ports) {
+        if (!ports.isEmpty()) {
+            call.risks()
+                    .accept(
+                            "the rollback makes " + Risks.named(ports) + " public again",
+                            Risk.EXPOSE);
+        }
     }
 }

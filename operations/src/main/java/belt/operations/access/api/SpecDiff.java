@@ -1,6 +1,7 @@
 package belt.operations.access.api;
 
 import belt.core.ShellWords;
+import belt.model.Edit;
 import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
 import belt.operations.workspace.state.SecretWords;
@@ -13,19 +14,39 @@ public final class SpecDiff {
 
     private SpecDiff() {}
 
+    /// The image of a new service, or its executable without the arguments.
+    public static String program(ServiceSpec spec) {
+        return spec.exec() && spec.command().size() > 1
+                ? spec.command().getFirst() + " " + SecretWords.HIDDEN
+                : spec.program();
+    }
+
     public static List<String> lines(ServiceSpec before, ServiceSpec after) {
-        return lines(SpecChanges.between(before, after));
+        return lines(SpecChanges.between(before, after), true);
     }
 
     public static List<String> lines(NodeSpec before, NodeSpec after) {
-        return lines(SpecChanges.between(before, after));
+        return lines(SpecChanges.between(before, after), false);
+    }
+
+    public static List<String> lines(Edit edit) {
+        return lines(SpecChanges.of(edit), edit instanceof Edit.OfService);
+    }
+
+    /// The lines for undoing an edit.
+    public static List<String> reversedLines(Edit edit) {
+        return lines(SpecChanges.of(edit).reversed(), edit instanceof Edit.OfService);
     }
 
     /// The removed and the added lines; empty if nothing changes.
-    public static List<String> lines(SpecChanges changes) {
+    private static List<String> lines(SpecChanges changes, boolean service) {
         var lines = new ArrayList<String>();
-        changes.removed().forEach(each -> lines.add("  - " + text(each)));
-        changes.added().forEach(each -> lines.add("  + " + text(each)));
+        changes.removed()
+                .forEach(each ->
+                        lines.add("  - " + text(service ? ServiceValues.hide(each) : each)));
+        changes.added()
+                .forEach(each ->
+                        lines.add("  + " + text(service ? ServiceValues.hide(each) : each)));
         if (changes.opensPort()) {
             lines.add("  ! a private port becomes public");
         }

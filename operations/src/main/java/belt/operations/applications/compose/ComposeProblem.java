@@ -4,7 +4,7 @@ import belt.core.ProblemCode;
 
 /// What can be wrong with a compose file beside its form.
 public enum ComposeProblem implements ProblemCode {
-    UNSUPPORTED("compose.unsupported-key", "Write it as the second line of the message says"),
+    UNSUPPORTED("compose.unsupported-key", "Change the key as the message describes"),
     VARIABLE("compose.variable", "Set the variable in your environment or in the file .env"),
     OTHER_NAME("compose.other-name", "Set name: in the compose file to the stack that you mean"),
     UNDEFINED("compose.undefined-name", "Define the name in the section that the message names");

@@ -12,6 +12,7 @@ import belt.operations.applications.image.ProjectBuilds;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.ProjectPorts;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.file.FileProblem;
@@ -144,7 +145,7 @@ public final class ProjectConverter {
         }
         var converter = new ServiceConverter(names, key, service);
         ServiceSpec spec = converter.convert();
-        services.put(name, spec);
+
         if (compose.tool() == Tool.COMPOSE
                 && !spec.global()
                 && spec.container().mounts().stream()
@@ -158,6 +159,12 @@ public final class ProjectConverter {
         dependencies.put(name, converter.dependencies());
 
         converter.networkKeys().forEach(this::addNetwork);
+        services.put(name, ProjectPorts.closeIfInternal(spec, this::isInternal, notices::add));
+    }
+
+    private boolean isInternal(String network) {
+        NetworkSpec own = networks.get(network);
+        return own != null && own.internal();
     }
 
     private void addNetwork(String key) {

@@ -1,7 +1,6 @@
 package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
-import belt.core.ShellWords;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.workspace.state.SecretWords;
@@ -80,6 +79,6 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
     }
 
     private static String command(List<String> words) {
-        return ShellWords.join(words.stream().map(SecretWords::redacted).toList());
+        return words.isEmpty() ? "" : SecretWords.HIDDEN;
     }
 }

@@ -48,22 +48,25 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
                 stillPublic);
     }
 
-    /// Applies {@link #of} to each service, and reports the result.
+    /// Applies {@link ProjectPorts} and {@link #of} to each service, and reports the result.
     static StackSpec resolve(StackSpec stack, LiveStack live, Reporter out) {
-        return stack.mapServices(wanted -> {
-            PortExposure exposure =
-                    of(
-                            wanted,
-                            live.service(wanted.name())
-                                    .map(ServiceSummary::spec)
-                                    .filter(PortExposure::mayHaveWidenedPorts)
-                                    .map(ServiceSpec::ports)
-                                    .orElse(List.of()));
-            exposure.warnings().forEach(out::warnOnce);
-            return TaskOption.followsCompose(wanted) && !exposure.stillPublic().isEmpty()
-                    ? exposure.spec().changeContainer(container -> container.inheritedPorts(true))
-                    : exposure.spec();
-        });
+        return new ProjectPorts(stack, live, out)
+                .resolve()
+                .mapServices(wanted -> {
+                    PortExposure exposure =
+                            of(
+                                    wanted,
+                                    live.service(wanted.name())
+                                            .map(ServiceSummary::spec)
+                                            .filter(PortExposure::mayHaveWidenedPorts)
+                                            .map(ServiceSpec::ports)
+                                            .orElse(List.of()));
+                    exposure.warnings().forEach(out::warnOnce);
+                    return TaskOption.followsCompose(wanted) && !exposure.stillPublic().isEmpty()
+                            ? exposure.spec()
+                                    .changeContainer(container -> container.inheritedPorts(true))
+                            : exposure.spec();
+                });
     }
 
     /// A Compose project has always honoured host addresses, so an address that appears in its file is a request to close the port.
@@ -105,5 +108,25 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
     /// The private ports of a service, for its line in a plan.
     public static List<String> describe(ServiceSpec spec) {
         return spec.privatePorts().stream().map(port -> port + " on its node only").toList();
+    }
+
+    /// The public ports of a spec that are private or unpublished in the live service. A public port that is only renumbered does not count.
+    static Stream<PortConfig> opened(ServiceSpec live, ServiceSpec wanted) {
+        return wanted.ports().stream().filter(port -> !isPublic(port, live));
+    }
+
+    private static boolean isPublic(PortConfig port, ServiceSpec live) {
+        boolean restricted =
+                live.privatePorts().stream()
+                        .anyMatch(each ->
+                                each.target() == port.target()
+                                        && each.protocol() == port.protocol());
+        return live.ports().stream()
+                .filter(each -> each.protocol() == port.protocol())
+                .anyMatch(each ->
+                        each.target() == port.target()
+                                || (!restricted
+                                        && port.published() != 0
+                                        && each.published() == port.published()));
     }
 }

@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
+import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
@@ -35,8 +36,13 @@ public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
     /// @param relocation what it does to tasks and their data
     /// @param deployment the id of the deployment that it reverts
+    /// @param openedPorts the ports of existing services that become public, such as `6379:6379/tcp of shop_redis`
     public record Rollback(
-            StackSpec restored, StackPlan plan, Relocation relocation, String deployment) {}
+            StackSpec restored,
+            StackPlan plan,
+            Relocation relocation,
+            String deployment,
+            List<String> openedPorts) {}
 
     private final ClusterClient manager;
     private final String stack;
@@ -105,7 +111,18 @@ public final class RollbackPlanner {
                                     .formatted(move.to(), volume, move.from().hostname()))
                     .withRemedy("belt volume move " + volume + " " + move.to());
         }
-        return new Rollback(wanted, plan, relocation, release.replacedBy());
+        return new Rollback(
+                wanted,
+                plan,
+                relocation,
+                release.replacedBy(),
+                wanted.services().values().stream().flatMap(this::openedPorts).toList());
+    }
+
+    private Stream<String> openedPorts(ServiceSpec restored) {
+        return live.service(restored.name()).stream()
+                .flatMap(current -> PortExposure.opened(current.spec(), restored))
+                .map(port -> PublishedPort.of(port) + " of " + restored.name());
     }
 
     /// The step for a service that is not simply compared with the release.

@@ -10,7 +10,6 @@ import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.SpecChanges;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +63,7 @@ public record Undo(HistoryEntry entry) {
         return entry.isRemoval()
                 ? PlannedChange.create(entry.kind(), entry.name(), "")
                 : PlannedChange.update(entry.kind(), entry.name(), "")
-                        .with(SpecDiff.lines(SpecChanges.of(entry.edit()).reversed()));
+                        .with(SpecDiff.reversedLines(entry.edit()));
     }
 
     private void requireKept() {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// Removes secrets from the words of a command line before they are shown again. They should not be typed there; Docker
 /// Machine's users did so for years, and `access-token=…` with `--define` is refused only after it was typed.
 public final class SecretWords {
-    private static final String HIDDEN = "[REDACTED]";
+    public static final String HIDDEN = "[REDACTED]";
     private static final String JOIN_TOKEN = "SWMTKN-";
 
     /// The ends of the names whose values are secret: `--digitalocean-access-token`, `--amazonec2-secret-key`.
@@ -96,7 +96,7 @@ public final class SecretWords {
     /// `https://user:…@host`, and InfluxDB's `?p=…`.
     private static String withoutUrlPassword(String word) {
         return word.contains("://")
-                ? word.replaceAll("(://[^/\\s:@]+:)[^/\\s@]+(?=@)", "$1" + HIDDEN)
+                ? word.replaceAll("(://[^/\\s:@]*:)[^/\\s@]+(?=@)", "$1" + HIDDEN)
                         .replaceAll("([?&]p=)[^&\\s]+", "$1" + HIDDEN)
                 : word;
     }

@@ -140,10 +140,10 @@ class StackPlanTest {
                 .contains(
                         "~ service shop_web",
                         "  - deploy.replicas: 2",
-                        "  - environment: MODE=slow",
+                        "  - environment: MODE=[REDACTED]",
                         "  - deploy.update_config.order: start-first",
                         "  + deploy.replicas: 0",
-                        "  + environment: MODE=fast",
+                        "  + environment: MODE=[REDACTED]",
                         "= service shop_migrate");
     }
 
