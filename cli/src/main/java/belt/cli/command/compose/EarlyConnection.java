@@ -4,16 +4,20 @@ import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /// Connects to a manager while the project is being read. Its errors are reported after those of the project.
 final class EarlyConnection implements AutoCloseable {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
     private final FutureTask<ClusterClient> connection;
+    private final Thread thread;
 
     EarlyConnection(Call call) {
         connection = prepare(call);
-        Thread.ofPlatform().daemon().name("connect").start(connection);
+        thread = Thread.ofPlatform().daemon().name("connect").start(connection);
     }
 
     /// Runs on the command's thread, because a {@link Call} is not thread-safe.
@@ -41,5 +45,11 @@ final class EarlyConnection implements AutoCloseable {
     @Override
     public void close() {
         connection.cancel(true);
+        try {
+            // The thread may be writing the operator's certificate.
+            thread.join(STOP_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
