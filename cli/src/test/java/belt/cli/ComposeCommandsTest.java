@@ -195,7 +195,7 @@ class ComposeCommandsTest {
                   db:
                     image: hello
                     entrypoint: [sh, -c, "login VALUE"]
-                    command: [VALUE]
+                    command: [run, VALUE]
                     environment: {ANY: "env:VALUE", URL: "redis://:VALUE@redis"}
                     healthcheck: {test: "redis-cli -a VALUE ping"}
                     labels: {users: VALUE}

@@ -3,6 +3,7 @@ package belt.cli.command.plan;
 import belt.cli.command.PlanInputs;
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.operations.access.api.ServiceValues;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                     "secret create",
                     "config create");
 
-    /// New images, names of variables and replica counts, which all releases print alike except for the field's name.
+    /// New images, environment values and replica counts, which all releases print alike except for the field's name.
     private static final Pattern NEW_VALUE =
             Pattern.compile(
                     "  \\+ (?:image|environment|deploy\\.replicas"
@@ -82,7 +83,7 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
         return lines.stream()
                 .map(NEW_VALUE::matcher)
                 .filter(Matcher::matches)
-                .map(value -> value.group(1).split("=", 2)[0])
+                .map(value -> ServiceValues.assignment(value.group(1)))
                 .sorted()
                 .toList();
     }

@@ -2,16 +2,28 @@ package belt.operations.access.api;
 
 import belt.operations.workspace.state.SecretWords;
 import belt.spec.SpecChanges;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Hides the free text in a service's settings. Neither a name nor a value tells whether it is a secret, so the setting alone decides.
-final class ServiceValues {
+/// Hides the free text of a service's settings unless it is evidently harmless: it consists of ordinary words and short numbers, and
+/// nothing in its name suggests a credential.
+public final class ServiceValues {
 
     /// The labels that belt defines and whose values contain no commands or credentials.
     private static final Pattern PLAIN_LABEL =
             Pattern.compile(
                     "com\\.docker\\.stack\\.|belt\\.(autoscale|backup-of|claims|https|route|schedule|yaml\\.(claims|stack))\\b");
+
+    private static final Pattern CREDENTIAL =
+            Pattern.compile(
+                    "(?i)pass|pw|psk|secret|token|key|auth|cred|salt|pepper|seed|phrase|mnemonic|dsn|cookie|private|hook|jwt|login|users"
+                            + "|(?<![a-z])pin(?![a-z])|(^|\\s)-[apuw]");
+
+    private static final Pattern ORDINARY_WORD =
+            Pattern.compile("[A-Z]?[a-z]{0,15}|[A-Z]{1,10}|v?[0-9]{1,5}[a-zA-Z]{0,2}");
+
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s_.,:;/='\"-]");
 
     private ServiceValues() {}
 
@@ -20,24 +32,48 @@ final class ServiceValues {
         return new SpecChanges.Setting(
                 setting.label(),
                 switch (setting.label()) {
-                    case "command", "entrypoint", "healthcheck.test" -> List.of(SecretWords.HIDDEN);
-                    case "environment", "logging.options" -> hideAfter("=", first);
+                    case "command", "entrypoint", "healthcheck.test" -> command(setting.words());
+                    case "environment", "logging.options" -> List.of(assignment(first));
                     case "labels", "deploy.labels" ->
                             PLAIN_LABEL.matcher(first).lookingAt()
                                     ? setting.words()
-                                    : hideAfter("=", first);
+                                    : List.of(assignment(first));
                     // a driver's options may contain commas, so their end is unknown
-                    case "volumes", "networks" -> hideAfter("driver_opts=", first);
+                    case "volumes", "networks" -> List.of(hideAfter("driver_opts=", first));
                     default -> setting.words();
                 });
     }
 
+    /// `NAME=VALUE` as a plan shows it.
+    public static String assignment(String text) {
+        return CREDENTIAL.matcher(text).find() || !isOrdinary(text.substring(text.indexOf('=') + 1))
+                ? hideAfter("=", text)
+                : text;
+    }
+
+    /// A command as a plan shows it. An argument that suggests a credential may be an option, so the next one is hidden with it.
+    public static List<String> command(List<String> words) {
+        var shown = new ArrayList<String>();
+        boolean followsOption = false;
+        for (String word : words) {
+            boolean suspect = CREDENTIAL.matcher(word).find();
+            boolean program = shown.isEmpty() && word.matches("[\\w./][\\w./-]*");
+            boolean harmless = !followsOption && !suspect && isOrdinary(word);
+            shown.add(program || harmless ? word : SecretWords.HIDDEN);
+            followsOption = suspect && !word.contains("=");
+        }
+        return shown;
+    }
+
+    private static boolean isOrdinary(String text) {
+        return SEPARATOR.splitAsStream(text).allMatch(ORDINARY_WORD.asMatchPredicate());
+    }
+
     /// An empty value stays visible, because it often means that a variable was not set.
-    private static List<String> hideAfter(String marker, String text) {
+    private static String hideAfter(String marker, String text) {
         int start = text.indexOf(marker) + marker.length();
-        return List.of(
-                text.contains(marker) && start < text.length()
-                        ? text.substring(0, start) + SecretWords.HIDDEN
-                        : text);
+        return text.contains(marker) && start < text.length()
+                ? text.substring(0, start) + SecretWords.HIDDEN
+                : text;
     }
 }

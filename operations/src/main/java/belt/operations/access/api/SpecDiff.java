@@ -14,10 +14,10 @@ public final class SpecDiff {
 
     private SpecDiff() {}
 
-    /// The image of a new service, or its executable without the arguments.
+    /// The image of a new service, or its command.
     public static String program(ServiceSpec spec) {
         return spec.exec() && spec.command().size() > 1
-                ? spec.command().getFirst() + " " + SecretWords.HIDDEN
+                ? ShellWords.join(ServiceValues.command(spec.command()))
                 : spec.program();
     }
 

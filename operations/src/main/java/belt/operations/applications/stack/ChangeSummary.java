@@ -1,9 +1,10 @@
 package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
+import belt.core.ShellWords;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
-import belt.operations.workspace.state.SecretWords;
+import belt.operations.access.api.ServiceValues;
 import belt.spec.ServiceField;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,6 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
     }
 
     private static String command(List<String> words) {
-        return words.isEmpty() ? "" : SecretWords.HIDDEN;
+        return ShellWords.join(ServiceValues.command(words));
     }
 }

@@ -30,7 +30,7 @@ class ReconcilerTest {
                                 .lines())
                 .hasSize(2)
                 .allSatisfy(
-                        line -> assertThat(line).contains("command: ").doesNotContain("hunter2"));
+                        line -> assertThat(line).contains("--port=1").doesNotContain("hunter2"));
     }
 
     @Test
@@ -62,7 +62,7 @@ class ReconcilerTest {
                                                 AppliedService.of(
                                                         Set.of("command"), running("rm", "a b"))))
                                 .changes())
-                .containsExactly("command [REDACTED] → [REDACTED]");
+                .containsExactly("command rm 'a b' → rm a b");
     }
 
     private static ServiceSpec scaled(long replicas, String max) {

@@ -140,10 +140,10 @@ class StackPlanTest {
                 .contains(
                         "~ service shop_web",
                         "  - deploy.replicas: 2",
-                        "  - environment: MODE=[REDACTED]",
+                        "  - environment: MODE=slow",
                         "  - deploy.update_config.order: start-first",
                         "  + deploy.replicas: 0",
-                        "  + environment: MODE=[REDACTED]",
+                        "  + environment: MODE=fast",
                         "= service shop_migrate");
     }
 
