@@ -189,7 +189,9 @@ class RoleTableTest {
                 Files.readAllLines(Path.of("src/test/resources/roles", table + ".tsv"))) {
             List<String> cells = List.of(line.split("\t", -1));
             for (int i = 0; i < RoleWorld.ROLES.size(); i++) {
-                if (cells.get(i).equals(Integer.toString(Exit.NO_CREDENTIALS))) {
+                // operator.no-ca is a denial with the exit code of invalid input.
+                if (cells.get(i).equals(Integer.toString(Exit.NO_CREDENTIALS))
+                        || cells.get(i).equals(Integer.toString(Exit.BAD_INPUT))) {
                     denials.add(RoleWorld.ROLES.get(i) + ": " + cells.getLast());
                 }
             }
