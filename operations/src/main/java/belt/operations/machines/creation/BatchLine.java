@@ -8,6 +8,8 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A batch as the details of a journal line. The cloud-init document is not among them: it may hold a ticket.
@@ -47,16 +49,21 @@ final class BatchLine {
         details.remove(BATCH);
         details.remove(TOKEN);
         details.put("regions", String.join(",", request.regions()));
+        if (!request.spread().isEmpty()) {
+            details.put("spread", String.join(",", new TreeSet<>(request.spread())));
+        }
         return details;
     }
 
     static CreateRequest request(Map<String, String> details, String userData) {
         Batch batch = read(details, userData);
         String regions = text(details, "regions");
+        String spread = text(details, "spread");
         return new CreateRequest(
                 batch.names(),
                 batch.spec(),
-                regions.isEmpty() ? List.of() : List.of(regions.split(",")));
+                regions.isEmpty() ? List.of() : List.of(regions.split(",")),
+                spread.isEmpty() ? Set.of() : Set.of(spread.split(",")));
     }
 
     static Batch read(Map<String, String> details, String userData) {

@@ -21,6 +21,11 @@ record Call(Ec2Query query, Xml xml, FakeRegion region, Instant now, FakeAccount
         }
     }
 
+    /// Hides a new resource from other calls until it has propagated.
+    void propagate(String resource) {
+        region.network.propagating.put(resource, now.plus(faults().propagation()));
+    }
+
     void done() {
         xml.text("return", true);
     }

@@ -1,5 +1,6 @@
 package belt.provider.aws.testkit;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,6 +29,10 @@ final class CatalogueActions {
         List<FakeRegion.Image> found =
                 call.region().images.values().stream()
                         .filter(each -> ids.isEmpty() || ids.contains(each.id()))
+                        .filter(each ->
+                                !call.region().deprecated.contains(each.id())
+                                        || !ids.isEmpty()
+                                        || call.query().flag("IncludeDeprecated"))
                         .filter(each -> owners.isEmpty() || owners.contains(each.owner()))
                         .filter(each -> filters.pass(Map.of(), name -> attribute(each, name)))
                         .toList();
@@ -46,6 +51,11 @@ final class CatalogueActions {
                                 .text("rootDeviceType", "ebs")
                                 .text("rootDeviceName", "/dev/sda1")
                                 .text("virtualizationType", "hvm")
+                                .text(
+                                        "deprecationTime",
+                                        call.region().deprecated.contains(each.id())
+                                                ? call.now().minus(Duration.ofDays(1))
+                                                : null)
                                 .text("creationDate", each.created()));
     }
 
@@ -273,7 +283,12 @@ final class CatalogueActions {
             for (FakeRegion.Type type : FakeAccount.TYPES.values()) {
                 if (types.isEmpty() || types.contains(type.name())) {
                     double price = 0.004 * type.vcpus() + (zone.endsWith("a") ? 0.0003 : 0.0001);
-                    rows.add(new String[] {type.name(), zone, "%.6f".formatted(price)});
+                    rows.add(
+                            new String[] {
+                                type.name(),
+                                zone,
+                                "%.6f".formatted(price * call.region().spotFactor)
+                            });
                 }
             }
         }

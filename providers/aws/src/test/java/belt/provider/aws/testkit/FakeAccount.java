@@ -42,6 +42,8 @@ final class FakeAccount {
                         new FakeRegion.Type("t3.small", 2, 2048, "x86_64", true),
                         new FakeRegion.Type("t3.medium", 2, 4096, "x86_64", true),
                         new FakeRegion.Type("t3.large", 2, 8192, "x86_64", true),
+                        new FakeRegion.Type("t3a.micro", 2, 1024, "x86_64", true),
+                        new FakeRegion.Type("t3a.small", 2, 2048, "x86_64", true),
                         new FakeRegion.Type("t4g.micro", 2, 1024, "arm64", true),
                         new FakeRegion.Type("m5.large", 2, 8192, "x86_64", true),
                         new FakeRegion.Type("m5.xlarge", 4, 16384, "x86_64", true),

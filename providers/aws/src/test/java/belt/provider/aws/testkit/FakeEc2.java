@@ -73,6 +73,16 @@ public final class FakeEc2 implements AutoCloseable {
         return account.faults();
     }
 
+    /// Turns on a seeded choice of EC2's faults.
+    public void misbehave(long seed) {
+        new SeededFaults(account, seed).misbehave();
+    }
+
+    /// Retires an instance type, deprecates the images and changes spot prices, as a year might.
+    public void changeCatalog(long seed) {
+        new SeededFaults(account, seed).changeCatalog();
+    }
+
     /// Action → number of calls, whatever their result.
     public Map<String, Long> calls() {
         var calls = new TreeMap<String, Long>();
@@ -263,9 +273,13 @@ public final class FakeEc2 implements AutoCloseable {
         if (planned != null) {
             throw planned.because("as planned by the test");
         }
-        if (faults().forbids(action)) {
-            throw Ec2Error.UNAUTHORIZED_OPERATION.because(
-                    "You are not authorized to perform this operation.");
+        for (String required : IamPolicy.requiredBy(query)) {
+            if (!faults().allows(required)) {
+                throw Ec2Error.UNAUTHORIZED_OPERATION.because(
+                        "You are not authorized to perform this operation. No policy allows the "
+                                + required
+                                + " action.");
+            }
         }
     }
 

@@ -53,6 +53,9 @@ final class FakeInstance {
     @Nullable String publicIp;
     @Nullable String reason;
 
+    /// The code of the reason why its launch fails; null if it succeeds.
+    @Nullable String abort;
+
     /// Whether its guest hangs: after a stop it stays in `stopping` until it is forced.
     boolean hung;
 
@@ -102,7 +105,13 @@ final class FakeInstance {
             return;
         }
         switch (state) {
-            case PENDING -> state = State.RUNNING;
+            case PENDING -> {
+                if (abort == null) {
+                    state = State.RUNNING;
+                } else {
+                    end(State.SHUTTING_DOWN, now, delays);
+                }
+            }
             case STOPPING -> state = hung ? State.STOPPING : State.STOPPED;
             case SHUTTING_DOWN -> {
                 state = State.TERMINATED;
@@ -174,11 +183,18 @@ final class FakeInstance {
                                 "iamInstanceProfile",
                                 () -> xml.text("arn", "instance-profile/" + name)));
         if (reason != null) {
+            String code = abort == null ? "Client.UserInitiatedShutdown" : abort;
             xml.in(
                     "stateReason",
                     () ->
-                            xml.text("code", "Client.UserInitiatedShutdown")
-                                    .text("message", "Client.UserInitiatedShutdown: " + reason));
+                            xml.text("code", code)
+                                    .text(
+                                            "message",
+                                            code
+                                                    + ": "
+                                                    + (abort == null
+                                                            ? reason
+                                                            : "error on launch")));
         }
         xml.in(
                 "metadataOptions",

@@ -1,6 +1,8 @@
 package belt.provider.aws.testkit;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,10 @@ final class FakeNetwork {
     final Map<String, Vpc> vpcs = new LinkedHashMap<>();
     final Map<String, Subnet> subnets = new LinkedHashMap<>();
     final Map<String, Group> groups = new LinkedHashMap<>();
+
+    /// When new security groups (by id) and key pairs (by name) become visible.
+    final Map<String, Instant> propagating = new HashMap<>();
+
     private int addresses;
     private int publicAddresses;
     private @Nullable Supplier<String> routed;
@@ -110,7 +116,7 @@ final class FakeNetwork {
 
     Group requireGroup(String id) {
         Group group = groups.get(id);
-        if (group == null) {
+        if (group == null || !isVisible(id)) {
             throw Ec2Error.INVALID_GROUP.because("The security group '" + id + "' does not exist");
         }
         return group;
@@ -122,5 +128,9 @@ final class FakeNetwork {
             throw Ec2Error.INVALID_SUBNET.because("The subnet ID '" + id + "' does not exist");
         }
         return subnet;
+    }
+
+    boolean isVisible(String resource) {
+        return !propagating.containsKey(resource);
     }
 }

@@ -38,6 +38,12 @@ final class FakeRegion {
     /// Unavailable combinations `type zone`.
     final Set<String> withheld = new HashSet<>();
 
+    /// Ids of images that can still be launched, but are listed only on request.
+    final Set<String> deprecated = new HashSet<>();
+
+    /// The factor by which spot prices have changed.
+    double spotFactor = 1;
+
     private final int number;
     private int ids;
 
@@ -57,8 +63,7 @@ final class FakeRegion {
         return !withheld.contains(type + " " + zone);
     }
 
-    private void image(
-            String release, String date, String arch, String architecture, String owner) {
+    void image(String release, String date, String arch, String architecture, String owner) {
         String id = id("ami");
         String name =
                 "ubuntu/images/hvm-ssd%s/ubuntu-%s-%s-server-%s"
@@ -81,6 +86,7 @@ final class FakeRegion {
     }
 
     void settle(Instant now, Faults faults) {
+        network.propagating.values().removeIf(visible -> !now.isBefore(visible));
         instances.values().forEach(each -> each.settle(now, network, faults.delays()));
         instances.values().removeIf(each -> each.forgotten(now));
     }

@@ -2,9 +2,12 @@ package belt.provider.aws.testkit;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +16,10 @@ public final class Faults {
     private final Map<String, Queue<Ec2Error>> failing = new HashMap<>();
     private final Map<String, Integer> lost = new HashMap<>();
     private final Map<String, Integer> capacities = new ConcurrentHashMap<>();
-    private final Map<String, String> forbidden = new ConcurrentHashMap<>();
+    private final Set<String> allowed = new HashSet<>(IamPolicy.ACTIONS);
+    private final Set<String> soldOut = new HashSet<>();
+    private final Queue<String> aborts = new ArrayDeque<>();
+    private volatile Duration propagation = Duration.ZERO;
     private volatile int vcpus = Integer.MAX_VALUE;
     private volatile boolean expired;
     private volatile boolean limited = true;
@@ -50,8 +56,44 @@ public final class Faults {
     }
 
     /// Denies the account an action.
-    public void forbid(String action) {
-        forbidden.put(action, action);
+    public synchronized void forbid(String action) {
+        allowed.remove("ec2:" + action);
+    }
+
+    /// Allows an action beyond the manual's policy, such as `iam:PassRole`.
+    public synchronized void allow(String action) {
+        allowed.add(action);
+    }
+
+    /// No zone has capacity for this instance type.
+    public synchronized void sellOut(String type) {
+        soldOut.add(type);
+    }
+
+    /// The next instances are accepted, but go from `pending` to `terminated`.
+    ///
+    /// @param reason a code of EC2's `StateReason`, such as `Server.InternalError`
+    public synchronized void abortLaunches(String reason, int instances) {
+        aborts.addAll(Collections.nCopies(instances, reason));
+    }
+
+    /// New key pairs and security groups are unknown to other calls for this long.
+    public void propagation(Duration time) {
+        propagation = time;
+    }
+
+    Duration propagation() {
+        return propagation;
+    }
+
+    /// Restores the capacity of all zones and types.
+    public synchronized void restock() {
+        capacities.clear();
+        soldOut.clear();
+    }
+
+    synchronized @Nullable String nextAbort() {
+        return aborts.poll();
     }
 
     /// From now on the session token is expired.
@@ -106,8 +148,8 @@ public final class Faults {
         return vcpus;
     }
 
-    boolean forbids(String action) {
-        return forbidden.containsKey(action);
+    synchronized boolean allows(String action) {
+        return allowed.contains(action);
     }
 
     boolean sessionExpired() {
@@ -123,9 +165,9 @@ public final class Faults {
     }
 
     /// Uses up capacity in a zone.
-    synchronized void occupy(String zone, int instances) {
+    synchronized void occupy(String type, String zone, int instances) {
         int room = capacities.getOrDefault(zone, Integer.MAX_VALUE);
-        if (room < instances) {
+        if (room < instances || soldOut.contains(type)) {
             throw Ec2Error.INSUFFICIENT_INSTANCE_CAPACITY.because(
                     "We currently do not have sufficient capacity in the Availability Zone you"
                             + " requested ("

@@ -31,6 +31,7 @@ final class GroupActions {
                         vpc);
         group.tags.putAll(call.query().tagsFor("security-group"));
         network.groups.put(group.id, group);
+        call.propagate(group.id);
         call.xml().text("groupId", group.id);
         tags(call.xml(), group);
     }
@@ -48,6 +49,7 @@ final class GroupActions {
         Filters filters = Filters.of(call.query());
         List<FakeNetwork.Group> found =
                 call.region().network.groups.values().stream()
+                        .filter(each -> call.region().network.isVisible(each.id))
                         .filter(each -> ids.isEmpty() || ids.contains(each.id))
                         .filter(each -> filters.pass(each.tags, name -> attribute(each, name)))
                         .toList();

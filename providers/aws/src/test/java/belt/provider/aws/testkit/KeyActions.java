@@ -34,6 +34,7 @@ final class KeyActions {
                                                 .getBytes(StandardCharsets.US_ASCII)),
                         call.query().tagsFor("key-pair"));
         call.region().keys.put(name, key);
+        call.propagate(name);
         Xml xml = call.xml();
         xml.text("keyFingerprint", key.fingerprint())
                 .text("keyName", name)
@@ -59,6 +60,7 @@ final class KeyActions {
         Filters filters = Filters.of(call.query());
         List<FakeRegion.Key> found =
                 call.region().keys.values().stream()
+                        .filter(key -> call.region().network.isVisible(key.name()))
                         .filter(key -> names.isEmpty() || names.contains(key.name()))
                         .filter(key ->
                                 filters.pass(

@@ -46,7 +46,7 @@ final class LaunchActions {
         if (call.faults().limited()) {
             call.account().limits().takeResources(region.name, "RunInstances", count, call.now());
         }
-        call.faults().occupy(subnet.zone(), count);
+        call.faults().occupy(type, subnet.zone(), count);
         List<FakeInstance> made = launch(call, subnet, count);
         token.ifPresent(
                 each -> region.tokens.put(each, new FakeRegion.Launched(fingerprint(query), made)));
@@ -80,7 +80,7 @@ final class LaunchActions {
                     "Invalid value '" + type + "' for InstanceType.");
         }
         query.find("KeyName")
-                .filter(name -> !region.keys.containsKey(name))
+                .filter(name -> !region.keys.containsKey(name) || !region.network.isVisible(name))
                 .ifPresent(name -> {
                     throw Ec2Error.INVALID_KEY_PAIR.because(
                             "The key pair '" + name + "' does not exist");
@@ -114,7 +114,7 @@ final class LaunchActions {
         String type = call.query().find("InstanceType").orElse("m1.small");
         long running =
                 call.region().instances.values().stream()
-                        .filter(FakeInstance::live)
+                        .filter(each -> each.live() && each.state != FakeInstance.State.STOPPED)
                         .mapToLong(each -> vcpus(each.type))
                         .sum();
         if (running + (long) count * vcpus(type) > call.faults().vcpus()) {
@@ -173,6 +173,7 @@ final class LaunchActions {
                             call.now(),
                             call.faults().delays());
             instance.tags.putAll(tags);
+            instance.abort = call.faults().nextAbort();
             instance.groups.addAll(
                     groups.isEmpty() ? List.of("sg-default-" + region.name) : groups);
             region.instances.put(id, instance);

@@ -47,6 +47,7 @@ final class AccountCalls {
         }
         var key = new FakeAccount.FakeKey(account.keyId(), name, fingerprint, line);
         account.keys.put(key.id(), key);
+        account.keysVisible.put(key.id(), call.now().plus(account.keyDelay));
         return Map.of("ssh_key", key.shape());
     }
 
@@ -66,7 +67,11 @@ final class AccountCalls {
     }
 
     static Map<String, Object> key(Call call, FakeAccount account) {
-        return Map.of("ssh_key", account.key(call.id()).orElseThrow(ApiFailure::notFound).shape());
+        return Map.of(
+                "ssh_key",
+                account.visibleKey(call.id(), call.now())
+                        .orElseThrow(ApiFailure::notFound)
+                        .shape());
     }
 
     static void deleteKey(Call call, FakeAccount account) {
@@ -104,21 +109,21 @@ final class AccountCalls {
         }
     }
 
-    static Map<String, Object> images(Call call) {
+    static Map<String, Object> images(Call call, Catalogue catalogue) {
         boolean ours = "true".equals(call.query().get("private"));
         boolean theirs = "distribution".equals(call.query().get("type"));
         return call.page(
                 "images",
-                Catalogue.IMAGES.stream()
+                catalogue.images.stream()
                         .filter(image -> (!ours || !image.open()) && (!theirs || image.open()))
                         .toList(),
                 Catalogue::shape);
     }
 
-    static Map<String, Object> image(Call call) {
+    static Map<String, Object> image(Call call, Catalogue catalogue) {
         return Map.of(
                 "image",
-                Catalogue.shape(Catalogue.image(call.id()).orElseThrow(ApiFailure::notFound)));
+                Catalogue.shape(catalogue.image(call.id()).orElseThrow(ApiFailure::notFound)));
     }
 
     static Map<String, Object> networks(Call call) {

@@ -1,5 +1,6 @@
 package belt.provider.digitalocean.testkit;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,38 @@ final class Catalogue {
             double transfer,
             double monthly,
             double hourly,
-            boolean available) {}
+            boolean available,
+            List<String> regions) {
+        Size(
+                String slug,
+                int memory,
+                int cpus,
+                int disk,
+                double transfer,
+                double monthly,
+                double hourly,
+                boolean available) {
+            this(slug, memory, cpus, disk, transfer, monthly, hourly, available, REGION_SLUGS);
+        }
+
+        Size onlyIn(List<String> others) {
+            return new Size(
+                    slug, memory, cpus, disk, transfer, monthly, hourly, !others.isEmpty(), others);
+        }
+
+        Size variant(String name, double factor) {
+            return new Size(
+                    name,
+                    memory,
+                    cpus,
+                    disk,
+                    transfer,
+                    Math.round(monthly * factor * 100) / 100.0,
+                    Math.round(hourly * factor * 1e5) / 1e5,
+                    available,
+                    regions);
+        }
+    }
 
     record Image(long id, String slug, String name, String distribution, int disk, boolean open) {}
 
@@ -48,14 +80,34 @@ final class Catalogue {
                     new Image(199000111, "debian-13-x64", "13 x64", "Debian", 7, true),
                     new Image(200111222, "", "belt node 7", "Ubuntu", 25, false));
 
-    private Catalogue() {}
+    final List<Size> sizes = new ArrayList<>(SIZES);
+    final List<Image> images = new ArrayList<>(IMAGES);
 
-    static Optional<Size> size(String slug) {
-        return SIZES.stream().filter(size -> size.slug().equals(slug)).findFirst();
+    /// Takes a size off sale except in these regions, and offers a more expensive variant instead.
+    void restrict(String slug, List<String> regions) {
+        Size size = size(slug).orElseThrow();
+        if (size(slug + "-amd").isEmpty()) {
+            sizes.add(size.variant(slug + "-amd", 7 / 6.0));
+        }
+        sizes.set(sizes.indexOf(size), size.onlyIn(regions));
     }
 
-    static Optional<Image> image(String word) {
-        return IMAGES.stream()
+    /// Publishes the next Ubuntu releases and removes an image.
+    void retireImage(String slug) {
+        images.removeIf(image -> image.slug().equals(slug));
+        if (image("ubuntu-26-04-x64").isEmpty()) {
+            images.add(
+                    new Image(226000001, "ubuntu-26-04-x64", "26.04 (LTS) x64", "Ubuntu", 7, true));
+            images.add(new Image(226000002, "ubuntu-26-10-x64", "26.10 x64", "Ubuntu", 7, true));
+        }
+    }
+
+    Optional<Size> size(String slug) {
+        return sizes.stream().filter(size -> size.slug().equals(slug)).findFirst();
+    }
+
+    Optional<Image> image(String word) {
+        return images.stream()
                 .filter(image ->
                         !image.slug().isEmpty() && image.slug().equals(word)
                                 || Long.toString(image.id()).equals(word))
@@ -79,7 +131,7 @@ final class Catalogue {
         shape.put("transfer", size.transfer());
         shape.put("price_monthly", size.monthly());
         shape.put("price_hourly", size.hourly());
-        shape.put("regions", REGION_SLUGS);
+        shape.put("regions", size.regions());
         shape.put("available", size.available());
         shape.put("description", "Basic");
         return shape;

@@ -28,12 +28,14 @@ final class DropletCalls {
         if (call.text("user_data").orElse("").length() > USER_DATA) {
             throw ApiFailure.unprocessable("User data size must be less than 64 KiB");
         }
-        FakeDroplet.Request spec = spec(call);
-        if (account.soldOut) {
+        FakeDroplet.Request spec = spec(call, account.catalogue);
+        if (account.soldOut
+                || account.soldOutSizes.contains(spec.size().slug())
+                || !spec.size().regions().contains(spec.region())) {
             throw ApiFailure.unprocessable("Size is not available in this region.");
         }
         for (String key : call.texts("ssh_keys")) {
-            if (account.key(key).isEmpty()) {
+            if (account.visibleKey(key, call.now()).isEmpty()) {
                 throw ApiFailure.unprocessable(
                         key + " are invalid key identifiers for Droplet creation.");
             }
@@ -51,6 +53,10 @@ final class DropletCalls {
                             account.dropletId(), name, spec, tags, asked(call), call.now(), delays);
             account.add(droplet);
             made.add(droplet.shape(call.now()));
+            if (account.failingCreations > 0) {
+                account.failingCreations--;
+                droplet.removedAt = call.now();
+            }
             long action = account.actionId();
             actions.add(
                     Map.of(
@@ -67,19 +73,21 @@ final class DropletCalls {
                 : Map.of("droplets", made, "links", links);
     }
 
-    private static FakeDroplet.Request spec(Call call) {
+    private static FakeDroplet.Request spec(Call call, Catalogue catalogue) {
         String region = call.text("region").orElse("nyc3");
         if (!Catalogue.open(region)) {
             throw ApiFailure.unprocessable("You specified an invalid region for Droplet creation.");
         }
         Catalogue.Size size =
-                Catalogue.size(call.text("size").orElse(""))
+                catalogue
+                        .size(call.text("size").orElse(""))
                         .filter(Catalogue.Size::available)
                         .orElseThrow(() ->
                                 ApiFailure.unprocessable(
                                         "You specified an invalid size for Droplet creation."));
         Catalogue.Image image =
-                Catalogue.image(call.text("image").orElse(""))
+                catalogue
+                        .image(call.text("image").orElse(""))
                         .orElseThrow(() ->
                                 ApiFailure.unprocessable(
                                         "You specified an invalid image for Droplet"
@@ -139,7 +147,13 @@ final class DropletCalls {
     static Map<String, Object> act(Call call, FakeAccount account) {
         FakeDroplet droplet = require(call, account);
         String type = call.text("type").orElse("");
-        droplet.begin(type, call.text("size").orElse(null), call.now());
+        droplet.begin(
+                type,
+                call.text("size")
+                        .flatMap(account.catalogue::size)
+                        .filter(Catalogue.Size::available)
+                        .orElse(null),
+                call.now());
         return Map.of("action", action(droplet, type, account, call.now()));
     }
 

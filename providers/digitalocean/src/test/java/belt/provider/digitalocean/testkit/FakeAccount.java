@@ -1,11 +1,16 @@
 package belt.provider.digitalocean.testkit;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +26,19 @@ final class FakeAccount {
     final Map<Long, FakeKey> keys = new TreeMap<>();
     final Map<String, Map<String, Object>> firewalls = new LinkedHashMap<>();
     final Map<String, String> tags = new TreeMap<>();
+    final Catalogue catalogue = new Catalogue();
+
+    /// When each key becomes visible to other calls, by id.
+    final Map<Long, Instant> keysVisible = new HashMap<>();
+
+    Duration keyDelay = Duration.ZERO;
+
+    /// How many of the next droplets are accepted and then disappear.
+    int failingCreations;
+
+    /// Sizes that are listed, but refused.
+    final Set<String> soldOutSizes = new HashSet<>();
+
     boolean soldOut;
     int dropletLimit = 10_000;
 
@@ -77,6 +95,10 @@ final class FakeAccount {
                 .filter(key ->
                         Long.toString(key.id()).equals(word) || key.fingerprint().equals(word))
                 .findFirst();
+    }
+
+    Optional<FakeKey> visibleKey(String word, Instant now) {
+        return key(word).filter(key -> !now.isBefore(keysVisible.getOrDefault(key.id(), now)));
     }
 
     List<FakeDroplet> existing() {

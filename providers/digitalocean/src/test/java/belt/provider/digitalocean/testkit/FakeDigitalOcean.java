@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -162,6 +163,32 @@ public final class FakeDigitalOcean implements AutoCloseable {
     /// Whether no droplet can be made for lack of capacity.
     public synchronized void soldOut(boolean out) {
         account.soldOut = out;
+        account.soldOutSizes.clear();
+    }
+
+    /// Turns on a seeded choice of DigitalOcean's faults.
+    public synchronized void misbehave(long seed) {
+        new SeededFaults(account, faults, seed).misbehave();
+    }
+
+    /// Retires a size and an image and raises prices, as a year might.
+    public synchronized void changeCatalog(long seed) {
+        new SeededFaults(account, faults, seed).changeCatalog();
+    }
+
+    /// New SSH keys are unknown to other calls for this long.
+    public synchronized void delayKeys(Duration time) {
+        account.keyDelay = time;
+    }
+
+    /// Takes a size off sale except in these regions; `SLUG-amd` is offered everywhere instead.
+    public synchronized void restrictSize(String slug, String... regions) {
+        account.catalogue.restrict(slug, List.of(regions));
+    }
+
+    /// Removes an image from the catalog.
+    public synchronized void retireImage(String slug) {
+        account.catalogue.retireImage(slug);
     }
 
     /// The account's limit of calls per hour.
@@ -339,10 +366,10 @@ public final class FakeDigitalOcean implements AutoCloseable {
             case "GET /v2/account/keys" -> AccountCalls.keys(call, account);
             case "GET /v2/account/keys/{ssh_key_identifier}" -> AccountCalls.key(call, account);
             case "POST /v2/account/keys" -> AccountCalls.addKey(call, account);
-            case "GET /v2/sizes" -> call.page("sizes", Catalogue.SIZES, Catalogue::shape);
+            case "GET /v2/sizes" -> call.page("sizes", account.catalogue.sizes, Catalogue::shape);
             case "GET /v2/regions" -> call.page("regions", Catalogue.regions(), Catalogue::region);
-            case "GET /v2/images" -> AccountCalls.images(call);
-            case "GET /v2/images/{image_id}" -> AccountCalls.image(call);
+            case "GET /v2/images" -> AccountCalls.images(call, account.catalogue);
+            case "GET /v2/images/{image_id}" -> AccountCalls.image(call, account.catalogue);
             case "GET /v2/vpcs" -> AccountCalls.networks(call);
             case "GET /v2/tags" -> AccountCalls.tags(call, account);
             case "POST /v2/tags" -> AccountCalls.addTag(call, account);

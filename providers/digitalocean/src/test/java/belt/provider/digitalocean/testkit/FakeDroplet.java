@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A droplet. Guarded by the server's lock.
@@ -91,7 +92,7 @@ final class FakeDroplet {
     }
 
     /// Starts an action.
-    void begin(String type, @Nullable String spec, Instant now) {
+    void begin(String type, Catalogue.@Nullable Size wanted, Instant now) {
         if (locked(now)) {
             throw ApiFailure.unprocessable("Droplet already has a pending event.");
         }
@@ -119,7 +120,7 @@ final class FakeDroplet {
                             "You must power off your Droplet before resizing it.");
                 }
                 Catalogue.Size other =
-                        Catalogue.size(spec == null ? "" : spec)
+                        Optional.ofNullable(wanted)
                                 .orElseThrow(() ->
                                         ApiFailure.unprocessable(
                                                 "You specified an invalid size for Droplet"
@@ -156,7 +157,11 @@ final class FakeDroplet {
         shape.put(
                 "created_at",
                 createdAt.truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString());
-        shape.put("features", List.of("droplet_agent"));
+        shape.put(
+                "features",
+                Boolean.TRUE.equals(asked.get("backups"))
+                        ? List.of("droplet_agent", "backups")
+                        : List.of("droplet_agent"));
         shape.put("backup_ids", List.of());
         shape.put("next_backup_window", null);
         shape.put("snapshot_ids", List.of());
