@@ -15,11 +15,12 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,8 @@ public final class FakeHetzner implements AutoCloseable {
     private final InstantSource clock;
     private final SharedCalls shared = new SharedCalls();
     private final ServerCalls servers = new ServerCalls(shared);
-    private final Map<Long, Map<String, @Nullable Object>> actions = new HashMap<>();
+    private final Offers offers = servers.offers;
+    private final Map<Long, FakeAction> actions = new TreeMap<>();
     private final List<String> calls = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
     private final Deque<String> lostAnswers = new ArrayDeque<>();
@@ -56,6 +58,81 @@ public final class FakeHetzner implements AutoCloseable {
         return server.endpoint();
     }
 
+    /// Turns on a seeded choice of faults: types that are sold out, with or without notice, a closed location, a higher price in one
+    /// location, a deprecated image, failing actions, a lost answer, and a limit of 5 or 10 servers. `ccx13` stays on sale in every zone.
+    public synchronized void misbehave(long seed) {
+        var random = new SplittableRandom(seed);
+        for (String type : List.of("cx23", "cx33", "cax11", "cpx11", "cpx12")) {
+            int shortage = random.nextInt(4);
+            boolean announced = random.nextInt(3) > 0;
+            for (String location : List.of("fsn1", "nbg1", "hel1", "ash")) {
+                if (shortage == 0 || (shortage == 1 && random.nextBoolean())) {
+                    sellOut(type, location);
+                    offers.change(type, location, "available", !announced);
+                }
+            }
+        }
+        if (random.nextInt(5) == 0) {
+            offers.types.forEach(type -> sellOut(Documents.text(type, "name"), "fsn1"));
+        }
+        if (random.nextInt(5) == 0) {
+            retire("cx23", "fsn1", clock.instant().minusSeconds(1));
+        }
+        if (random.nextInt(4) == 0) {
+            reprice("cx23", "nbg1", "0.0056");
+        }
+        if (random.nextInt(4) == 0) {
+            deprecateImage("debian-13");
+        }
+        if (random.nextInt(5) == 0) {
+            loseAnswer("POST /servers");
+        }
+        if (random.nextInt(5) == 0) {
+            limit(random.nextBoolean() ? 5 : 10);
+        }
+        BootFault[] faults = BootFault.values();
+        random.ints(random.nextInt(4), 0, faults.length).forEach(index -> failNext(faults[index]));
+    }
+
+    /// Changes types, prices and images as a year would. Existing servers keep their type and image.
+    public synchronized void changeCatalog(long seed) {
+        offers.advance(new SplittableRandom(seed), clock.instant());
+    }
+
+    /// Each fault applies to one of the next servers.
+    public synchronized void failNext(BootFault... faults) {
+        servers.faults.addAll(List.of(faults));
+    }
+
+    public synchronized void retire(String type, String location, Instant end) {
+        offers.retire(type, location, end);
+    }
+
+    /// @param hourly in euros, without the address
+    public synchronized void reprice(String type, String location, String hourly) {
+        offers.reprice(type, location, hourly);
+    }
+
+    /// The image can still be ordered, but is listed only on request.
+    public synchronized void deprecateImage(String name) {
+        offers.deprecateImage(name, clock.instant());
+    }
+
+    /// Removes a type or an image from the catalog.
+    public synchronized void unlist(String name) {
+        offers.types.removeIf(each -> name.equals(each.get("name")));
+        offers.images.removeIf(each -> name.equals(each.get("name")));
+    }
+
+    /// Orders are refused, and the catalog says so.
+    public synchronized void markUnavailable(String type, String... locations) {
+        for (String location : locations) {
+            sellOut(type, location);
+            offers.change(type, location, "available", false);
+        }
+    }
+
+    /// Orders are refused, although the catalog lists the type as available.
     public synchronized void sellOut(String type, String location) {
         servers.soldOut.add(type + " " + location);
     }
@@ -96,6 +173,7 @@ public final class FakeHetzner implements AutoCloseable {
 
     /// The names of servers, and of all else that belt may have made.
     public synchronized List<String> things() {
+        servers.advance(clock.instant());
         return Stream.concat(
                         servers.servers.values().stream().map(FakeServer::name),
                         SharedCalls.KINDS.stream()
@@ -122,6 +200,7 @@ public final class FakeHetzner implements AutoCloseable {
     }
 
     public synchronized List<CloudGuest> guests() {
+        servers.advance(clock.instant());
         return servers.servers.values().stream()
                 .map(each -> servers.guest(each, clock.instant()))
                 .toList();
@@ -216,6 +295,7 @@ public final class FakeHetzner implements AutoCloseable {
     private Map<String, @Nullable Object> answer(
             String call, Map<String, String> query, Map<?, ?> asked) {
         Instant now = clock.instant();
+        servers.advance(now);
         String[] path = call.split("/", -1);
         String kind = path.length > 1 ? path[1] : "";
         String one = kind.replaceFirst("s$", "");
@@ -226,14 +306,25 @@ public final class FakeHetzner implements AutoCloseable {
         return switch (SharedCalls.KINDS.contains(kind) && path.length <= 3
                 ? form.replace(kind, "SHARED")
                 : form) {
-            case "GET /pricing" -> Documents.of("pricing", Offers.pricing());
+            case "GET /pricing" -> Documents.of("pricing", offers.pricing());
             case "GET /locations" -> page(kind, Offers.LOCATIONS, query);
-            case "GET /server_types" -> page(kind, Offers.TYPES, query);
-            case "GET /images" -> page(kind, Offers.IMAGES, query);
+            case "GET /server_types" -> page(kind, offers.types, query);
+            case "GET /images" ->
+                    page(
+                            kind,
+                            offers.images.stream()
+                                    .filter(each ->
+                                            each.get("deprecated") == null
+                                                    || "true"
+                                                            .equals(
+                                                                    query.get(
+                                                                            "include_deprecated")))
+                                    .toList(),
+                            query);
             case "GET /images/ID" ->
                     Documents.of(
                             one,
-                            Offers.IMAGES.stream()
+                            offers.images.stream()
                                     .filter(each -> Documents.text(each, "id").equals(id))
                                     .findFirst()
                                     .orElseThrow(() -> Refusal.notFound("image")));
@@ -243,6 +334,7 @@ public final class FakeHetzner implements AutoCloseable {
                         kind,
                         Stream.of(query.getOrDefault("id", "").split(","))
                                 .flatMap(each -> Stream.ofNullable(actions.get(Long.valueOf(each))))
+                                .map(each -> each.json(now))
                                 .toList(),
                         query);
             }
@@ -250,7 +342,8 @@ public final class FakeHetzner implements AutoCloseable {
                     Documents.of(
                             one,
                             Optional.ofNullable(actions.get(Long.valueOf(id)))
-                                    .orElseThrow(() -> Refusal.notFound("action")));
+                                    .orElseThrow(() -> Refusal.notFound("action"))
+                                    .json(now));
             case "GET /SHARED" -> page(kind, shared.all(kind), query);
             case "GET /SHARED/ID" -> Documents.of(one, shared.require(kind, id));
             case "POST /SHARED" -> Documents.of(one, shared.create(kind, asked, ++lastId, now));
@@ -278,16 +371,17 @@ public final class FakeHetzner implements AutoCloseable {
                             servers.servers.values().stream().map(each -> each.json(now)).toList(),
                             query);
             case "GET /servers/ID" -> Documents.of(one, servers.require(id).json(now));
-            case "POST /servers" ->
-                    Documents.of(
-                            one,
-                            servers.create(asked, ++lastId, now).json(now),
-                            "action",
-                            action("create_server", now),
-                            "next_actions",
-                            List.of(),
-                            "root_password",
-                            null);
+            case "GET /servers/ID/actions" -> {
+                long owner = servers.require(id).id;
+                yield page(
+                        "actions",
+                        actions.values().stream()
+                                .filter(each -> each.server() == owner)
+                                .map(each -> each.json(now))
+                                .toList(),
+                        query);
+            }
+            case "POST /servers" -> created(servers.create(asked, ++lastId, now), now);
             case "PUT /servers/ID" -> {
                 servers.require(id).labels = Documents.labels(asked);
                 yield Documents.of(one, servers.require(id).json(now));
@@ -298,33 +392,61 @@ public final class FakeHetzner implements AutoCloseable {
             }
             case "POST /servers/ID/actions" -> {
                 servers.act(servers.require(id), path[4], asked, now);
-                yield Documents.of("action", action(path[4], now));
+                yield Documents.of(
+                        "action",
+                        action(
+                                path[4].equals("poweron") ? "start_server" : path[4],
+                                Long.parseLong(id),
+                                now,
+                                ""));
             }
             default -> throw Refusal.notFound(call);
         };
     }
 
+    private Map<String, @Nullable Object> created(FakeServer made, Instant now) {
+        Instant end = now.plus(servers.delay);
+        var first =
+                action(
+                        "create_server",
+                        made.id,
+                        end,
+                        made.fault == BootFault.NOT_PLACED ? "resource_unavailable" : "");
+        var next = new ArrayList<Map<String, @Nullable Object>>();
+        next.add(
+                action(
+                        "start_server",
+                        made.id,
+                        end,
+                        made.fault == BootFault.NOT_STARTED ? "action_failed" : ""));
+        if (made.network != null) {
+            next.add(
+                    action(
+                            "attach_to_network",
+                            made.id,
+                            made.attached,
+                            made.fault == BootFault.NOT_ATTACHED ? "action_failed" : ""));
+        }
+        return Documents.of(
+                "server",
+                made.json(now),
+                "action",
+                first,
+                "next_actions",
+                next,
+                "root_password",
+                null);
+    }
+
     private Map<String, @Nullable Object> action(String command, Instant now) {
-        Map<String, @Nullable Object> action =
-                Documents.of(
-                        "id",
-                        ++lastId,
-                        "command",
-                        command,
-                        "status",
-                        "success",
-                        "progress",
-                        100L,
-                        "started",
-                        Documents.time(now),
-                        "finished",
-                        Documents.time(now),
-                        "resources",
-                        List.of(),
-                        "error",
-                        null);
-        actions.put(lastId, action);
-        return action;
+        return action(command, 0, now, "");
+    }
+
+    private Map<String, @Nullable Object> action(
+            String command, long owner, Instant end, String error) {
+        var action = new FakeAction(++lastId, command, owner, clock.instant(), end, error);
+        actions.put(action.id(), action);
+        return action.json(clock.instant());
     }
 
     private static Map<String, @Nullable Object> page(

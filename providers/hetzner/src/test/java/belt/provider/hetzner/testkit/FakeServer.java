@@ -23,20 +23,31 @@ final class FakeServer {
     String privateAddress = "";
     boolean hangs;
     int restarts;
+    BootFault fault = BootFault.NONE;
+
+    /// When `attach_to_network` ends.
+    Instant attached;
 
     private String meanwhile = "initializing";
     private String status = "running";
     private Instant settled;
 
-    FakeServer(long id, Map<?, ?> asked, Instant now, Duration delay, String publicAddress) {
+    FakeServer(
+            long id,
+            Map<?, ?> asked,
+            Instant now,
+            Duration delay,
+            String publicAddress,
+            Offers offers) {
         this.id = id;
         this.asked = asked;
         this.created = now;
         this.settled = now.plus(delay);
+        this.attached = settled;
         this.publicAddress = publicAddress;
         this.labels = Documents.labels(asked);
         this.type =
-                Offers.require(Offers.TYPES, Documents.text(asked, "server_type"), "server_type");
+                Offers.require(offers.types, Documents.text(asked, "server_type"), "server_type");
         this.location =
                 Offers.require(
                         Offers.LOCATIONS,
@@ -45,7 +56,7 @@ final class FakeServer {
         String architecture = Documents.text(type, "architecture");
         this.image =
                 Offers.require(
-                        Offers.IMAGES.stream()
+                        offers.images.stream()
                                 .filter(each -> architecture.equals(each.get("architecture")))
                                 .toList(),
                         Documents.text(asked, "image"),
@@ -54,6 +65,20 @@ final class FakeServer {
 
     String name() {
         return Documents.text(asked, "name");
+    }
+
+    void inject(BootFault next) {
+        fault = next;
+        if (next == BootFault.NOT_STARTED) {
+            status = "off";
+        }
+        if (next == BootFault.ATTACHED_LATE) {
+            attached = attached.plusSeconds(20);
+        }
+    }
+
+    boolean isAttached(Instant now) {
+        return fault != BootFault.NOT_ATTACHED && !now.isBefore(attached);
     }
 
     boolean isLocked(Instant now) {
@@ -73,7 +98,7 @@ final class FakeServer {
     /// Without `datacenter`, which Hetzner has removed.
     Map<String, @Nullable Object> json(Instant now) {
         List<?> inside =
-                network == null || status(now).equals("initializing")
+                network == null || !isAttached(now)
                         ? List.of()
                         : List.of(
                                 Documents.of(
@@ -110,7 +135,15 @@ final class FakeServer {
                         Documents.of(
                                 "id", id, "ip", publicAddress, "blocked", false, "dns_ptr", name()),
                         "ipv6",
-                        null,
+                        Documents.of(
+                                "id",
+                                id + 1_000_000,
+                                "ip",
+                                "2001:db8:0:%x::/64".formatted(id & 0xffff),
+                                "blocked",
+                                false,
+                                "dns_ptr",
+                                List.of()),
                         "floating_ips",
                         List.of()),
                 "private_net",

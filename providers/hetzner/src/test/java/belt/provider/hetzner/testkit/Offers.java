@@ -1,12 +1,17 @@
 package belt.provider.hetzner.testkit;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The fake's locations, server types, images and prices. The names are Hetzner's, the figures only plausible.
+/// The fake's locations, server types, images and prices. The names are Hetzner's, the figures only plausible. Used under its lock.
 final class Offers {
     static final List<Map<String, @Nullable Object>> LOCATIONS =
             List.of(
@@ -15,20 +20,110 @@ final class Offers {
                     location(3, "hel1", "Helsinki", "eu-central"),
                     location(4, "ash", "Ashburn", "us-east"));
 
-    static final List<Map<String, @Nullable Object>> TYPES =
-            List.of(
-                    type(114, "cx23", "x86", 2, 4, "0.0048", "fsn1", "nbg1", "hel1"),
-                    type(115, "cx33", "x86", 4, 8, "0.0080", "fsn1", "nbg1", "hel1"),
-                    type(45, "cax11", "arm", 2, 4, "0.0053", "fsn1", "nbg1"),
-                    type(22, "cpx11", "x86", 2, 2, "0.0072", "ash"));
+    private static final String[] EUROPE = {"fsn1", "nbg1", "hel1"};
 
-    static final List<Map<String, @Nullable Object>> IMAGES =
-            List.of(
-                    image(11, "debian", "12", "x86"),
-                    image(12, "debian", "12", "arm"),
-                    image(21, "ubuntu", "24.04", "x86"));
+    final List<Map<String, @Nullable Object>> types =
+            new ArrayList<>(
+                    List.of(
+                            type(114, "cx23", "x86", 2, 4, "0.0048", EUROPE),
+                            type(115, "cx33", "x86", 4, 8, "0.0080", EUROPE),
+                            type(108, "cpx12", "x86", 1, 2, "0.0096", EUROPE),
+                            type(109, "cpx22", "x86", 2, 4, "0.0128", EUROPE),
+                            type(96, "ccx13", "x86", 2, 8, "0.0256", "fsn1", "nbg1", "hel1", "ash"),
+                            type(45, "cax11", "arm", 2, 4, "0.0053", "fsn1", "nbg1"),
+                            type(22, "cpx11", "x86", 2, 2, "0.0072", "ash")));
 
-    private Offers() {}
+    final List<Map<String, @Nullable Object>> images =
+            new ArrayList<>(
+                    List.of(
+                            image(11, "debian", "12", "x86"),
+                            image(12, "debian", "12", "arm"),
+                            image(13, "debian", "13", "x86"),
+                            image(14, "debian", "13", "arm"),
+                            image(21, "ubuntu", "24.04", "x86")));
+
+    /// Changes a member of a type's entry for one location, if it has that entry.
+    void change(String name, String location, String member, Object value) {
+        replace(name, "locations", "name", location, Documents.of(member, value));
+    }
+
+    void reprice(String name, String location, String hourly) {
+        replace(name, "prices", "location", location, prices(hourly, List.of(location)).getFirst());
+    }
+
+    private void replace(
+            String name,
+            String list,
+            String key,
+            String location,
+            Map<String, @Nullable Object> members) {
+        for (Map<String, @Nullable Object> type : types) {
+            if (name.equals(type.get("name"))) {
+                var entries = new ArrayList<Map<?, ?>>();
+                for (Object each : Documents.list(type, list)) {
+                    var entry = new LinkedHashMap<Object, @Nullable Object>(Documents.object(each));
+                    if (location.equals(entry.get(key))) {
+                        entry.putAll(members);
+                    }
+                    entries.add(entry);
+                }
+                type.put(list, entries);
+            }
+        }
+    }
+
+    void retire(String name, String location, Instant end) {
+        change(
+                name,
+                location,
+                "deprecation",
+                Documents.of(
+                        "announced",
+                        Documents.time(end.minus(Duration.ofDays(90))),
+                        "unavailable_after",
+                        Documents.time(end)));
+    }
+
+    void deprecateImage(String name, Instant now) {
+        images.stream()
+                .filter(each -> name.equals(each.get("name")))
+                .forEach(each -> each.put("deprecated", Documents.time(now)));
+    }
+
+    /// Introduces a generation of types and a Debian release, and may retire their predecessors.
+    void advance(RandomGenerator random, Instant now) {
+        if (types.stream().noneMatch(each -> "cx24".equals(each.get("name")))) {
+            types.add(
+                    type(
+                            124,
+                            "cx24",
+                            "x86",
+                            2,
+                            4,
+                            random.nextBoolean() ? "0.0044" : "0.0060",
+                            EUROPE));
+            types.add(type(125, "cpx13", "x86", 2, 2, "0.0070", "ash"));
+            images.add(image(15, "debian", "14", "x86"));
+            images.add(image(16, "debian", "14", "arm"));
+        }
+        for (String name : List.of("cx23", "cpx11", "cpx12")) {
+            int fate = random.nextInt(4);
+            for (Map<String, @Nullable Object> each : LOCATIONS) {
+                String location = Documents.text(each, "name");
+                switch (fate) {
+                    case 0 -> types.removeIf(type -> name.equals(type.get("name")));
+                    case 1 -> retire(name, location, now.minus(Duration.ofDays(1)));
+                    case 2 -> retire(name, location, now.plus(Duration.ofDays(60)));
+                    default -> reprice(name, location, "0.01" + random.nextInt(10, 25));
+                }
+            }
+        }
+        deprecateImage("debian-12", now);
+        if (random.nextBoolean()) {
+            images.removeIf(each -> "debian-12".equals(each.get("name")));
+            deprecateImage("debian-13", now);
+        }
+    }
 
     private static Map<String, @Nullable Object> location(
             long id, String name, String city, String zone) {
@@ -121,7 +216,9 @@ final class Offers {
                                         "deprecation",
                                         null,
                                         "available",
-                                        true))
+                                        true,
+                                        "recommended",
+                                        false))
                         .toList());
     }
 
@@ -164,7 +261,7 @@ final class Offers {
                 Map.of("delete", false));
     }
 
-    static Map<String, @Nullable Object> pricing() {
+    Map<String, @Nullable Object> pricing() {
         var each = Documents.of("price_per_gb_month", money(BigDecimal.ONE));
         return Documents.of(
                 "currency",
@@ -184,7 +281,7 @@ final class Offers {
                 "server_backup",
                 Map.of("percentage", "20.00"),
                 "server_types",
-                TYPES.stream()
+                types.stream()
                         .map(type ->
                                 Documents.of(
                                         "id",

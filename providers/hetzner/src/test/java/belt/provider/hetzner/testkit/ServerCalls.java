@@ -4,7 +4,9 @@ import belt.provider.testkit.CloudGuest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,11 @@ final class ServerCalls {
 
     /// `cx23 fsn1`.
     final Set<String> soldOut = new HashSet<>();
+
+    final Offers offers = new Offers();
+
+    /// The faults of the next servers, in order.
+    final Deque<BootFault> faults = new ArrayDeque<>();
 
     int limit = 10_000;
     Duration delay = Duration.ofSeconds(12);
@@ -78,31 +85,51 @@ final class ServerCalls {
         if (servers.size() >= limit) {
             throw new Refusal(403, "resource_limit_exceeded", "server limit reached");
         }
-        var server = new FakeServer(id, asked, now, delay, addresses.apply(id));
-        requireOffered(server.type, server);
+        var server = new FakeServer(id, asked, now, delay, addresses.apply(id), offers);
+        requireOffered(server.type, server, now);
         Object group = asked.get("placement_group");
         if (group != null) {
             shared.require("placement_groups", group);
-            Refusal.unless(
-                    servers.values().stream()
-                                    .filter(each -> group.equals(each.asked.get("placement_group")))
-                                    .count()
-                            < 10,
-                    "placement_group");
+            if (members(group).size() >= 10) {
+                throw new Refusal(
+                        422, "placement_group_member_limit_reached", "the placement group is full");
+            }
         }
         Documents.list(asked, "networks")
                 .forEach(network -> attach(server, shared.require("networks", network)));
+        server.inject(faults.isEmpty() ? BootFault.NONE : faults.remove());
         servers.put(id, server);
         return server;
     }
 
-    private void requireOffered(Map<String, @Nullable Object> type, FakeServer server) {
+    List<Long> members(@Nullable Object group) {
+        return servers.values().stream()
+                .filter(each ->
+                        Documents.text(each.asked, "placement_group").equals(String.valueOf(group)))
+                .map(each -> each.id)
+                .toList();
+    }
+
+    /// Applies what has happened since the last call.
+    void advance(Instant now) {
+        servers.values()
+                .removeIf(each -> each.fault == BootFault.NOT_PLACED && !each.isLocked(now));
+        shared.all("placement_groups")
+                .forEach(group -> group.put("servers", members(group.get("id"))));
+    }
+
+    private void requireOffered(
+            Map<String, @Nullable Object> type, FakeServer server, Instant now) {
         Object place = server.location.get("name");
-        Refusal.unless(
-                Documents.list(type, "locations").stream()
-                        .anyMatch(
-                                each -> Objects.equals(Documents.object(each).get("name"), place)),
-                "location");
+        if (Documents.list(type, "locations").stream()
+                .map(Documents::object)
+                .filter(each -> Objects.equals(each.get("name"), place))
+                .map(each ->
+                        Documents.text(
+                                Documents.object(each.get("deprecation")), "unavailable_after"))
+                .noneMatch(end -> end.isEmpty() || Instant.parse(end).isAfter(now))) {
+            throw new Refusal(422, "invalid_input", "unsupported location for server type");
+        }
         if (soldOut.contains(type.get("name") + " " + place)) {
             throw new Refusal(412, "resource_unavailable", "error during placement");
         }
@@ -160,15 +187,16 @@ final class ServerCalls {
                 }
                 Map<String, @Nullable Object> type =
                         Offers.require(
-                                Offers.TYPES, Documents.text(asked, "server_type"), "server_type");
+                                offers.types, Documents.text(asked, "server_type"), "server_type");
                 Refusal.unless(
                         asked.get("upgrade_disk") instanceof Boolean
                                 && Objects.equals(
                                         type.get("architecture"), server.type.get("architecture")),
                         "server_type");
-                requireOffered(type, server);
+                requireOffered(type, server, now);
                 server.type = type;
-                server.change("migrating", "off", later);
+                server.restarts++;
+                server.change("migrating", "running", later);
             }
             default -> throw Refusal.notFound("action " + action);
         }
