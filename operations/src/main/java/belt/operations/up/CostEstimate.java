@@ -1,7 +1,8 @@
 package belt.operations.up;
 
-import belt.operations.machines.machine.Cost;
+import belt.core.BeltException;
 import belt.operations.machines.machine.MachineCreator;
+import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
@@ -11,15 +12,20 @@ import java.util.List;
 
 /// Prices the new machines of a plan. Their providers also validate each order; nothing is created.
 public record CostEstimate(MachineCreator creator, Environment environment, Reporter out) {
-    public Cost of(List<UpStep> steps) throws InterruptedException {
-        Cost sum = Cost.NONE;
+    /// @param again the command that applies the file
+    public Quote of(List<UpStep> steps, String again) throws InterruptedException {
+        Quote sum = Quote.NONE;
         var notes = new LinkedHashSet<String>();
         for (UpStep step : steps) {
             if (step instanceof UpStep.MakeMachines(var group, var names)) {
-                CreatePlan plan =
-                        creator.plan(group.provider(), MachineChanges.request(group, names));
+                CreatePlan plan;
+                try {
+                    plan = creator.plan(group.provider(), MachineChanges.request(group, names));
+                } catch (BeltException e) {
+                    throw new OrderAdvice(group, again).explain(e, names);
+                }
                 NodeBundles.of(environment).requireFit(plan);
-                sum = sum.plus(Cost.of(plan));
+                sum = sum.plus(plan);
                 notes.addAll(plan.notes());
             }
         }

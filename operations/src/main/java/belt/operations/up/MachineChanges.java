@@ -2,11 +2,13 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.NameRanges;
+import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.machine.MachinePower;
+import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.rolling.RollingNodeUpdate;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -14,9 +16,13 @@ import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.Inventory;
 import belt.operations.workspace.state.StateProblem;
+import belt.provider.Machine;
 import java.util.List;
 
 /// Creates, starts and updates the machines of a cluster file.
+///
+/// @param quote what may be bought
+/// @param again the command that applies the file
 public record MachineChanges(
         Inventory inventory,
         MachineCreator creator,
@@ -24,7 +30,9 @@ public record MachineChanges(
         MachinePower power,
         NodeProvisioning provisioning,
         RollingNodeUpdate updates,
-        Progress progress) {
+        Progress progress,
+        Quote quote,
+        String again) {
     static MachineCreator.MachineRequest request(ClusterFile.Machines group, List<String> names) {
         // the addresses of own servers are listed by their position in the whole group
         return new MachineCreator.MachineRequest(
@@ -37,8 +45,14 @@ public record MachineChanges(
     }
 
     void create(ClusterFile.Machines group, List<String> names) throws InterruptedException {
-        OutcomeSummary.require(
-                creator.create(group.provider(), request(group, names)), "were not made");
+        var advice = new OrderAdvice(group, again);
+        List<Outcome<Machine>> outcomes;
+        try {
+            outcomes = creator.create(group.provider(), request(group, names), quote);
+        } catch (BeltException e) {
+            throw advice.explain(e, names);
+        }
+        advice.require(outcomes);
     }
 
     /// @throws BeltException.Conflict if the order turns out to have bought some of the machines
@@ -58,7 +72,8 @@ public record MachineChanges(
                                         + " as "
                                         + creation.request().spec().size())
                         .withDetail(
-                                "the provider did not list them when the plan was made; run the command again for a new plan");
+                                "the provider did not list them when the plan was made; run the command again for a new plan")
+                        .withRemedy(again);
             }
         }
     }

@@ -38,7 +38,15 @@ public record StateReader(
     /// @param save whether the inventory may be brought up to date: only with the lock
     public CurrentState currentState(ClusterFile file, boolean hello, boolean save)
             throws InterruptedException {
-        List<Machine> machines = listing.refreshed(save);
+        MachineListing.Look look = listing.look(save);
+        // a machine that disappeared before it ever ran is still part of its unfinished order
+        List<Machine> machines =
+                look.machines().stream()
+                        .filter(each ->
+                                each.state() != MachineState.NEW
+                                        || UnfinishedOrders.isHalfMade(each)
+                                        || !look.vanished().contains(each.id()))
+                        .toList();
         List<Machine> active =
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)

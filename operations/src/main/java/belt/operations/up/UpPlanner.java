@@ -126,7 +126,10 @@ public final class UpPlanner {
         if (machine == null || UnfinishedOrders.isHalfMade(machine)) {
             return;
         }
-        boolean otherSize = !group.size().equals(machine.size()) && !size.equals(machine.size());
+        boolean otherSize =
+                group.sizeGiven()
+                        && !group.size().equals(machine.size())
+                        && !size.equals(machine.size());
         if (otherSize || !group.provider().equals(machine.provider())) {
             throw new BeltException.InvalidInput(
                             YamlProblem.BAD_VALUE,

@@ -5,6 +5,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.JoinRole;
@@ -70,10 +71,11 @@ public final class UpWiring {
     public UpRunner runner(
             ClusterFile file,
             ComposePart compose,
+            Quote quote,
             OperationRecorder recorder,
             Supplier<Progress> display) {
         return new UpRunner(
-                progress -> target(file, compose, recorder.command(), progress),
+                progress -> target(file, compose, quote, recorder.command(), progress),
                 applications.stackRun(compose.logins(), compose.loginScope()),
                 applications.claimReassigner(),
                 recorder,
@@ -82,7 +84,7 @@ public final class UpWiring {
     }
 
     private UpTarget target(
-            ClusterFile file, ComposePart compose, String again, Progress progress) {
+            ClusterFile file, ComposePart compose, Quote quote, String again, Progress progress) {
         Apis apis = access.apis();
         Inventory inventory = context.cluster().inventory();
         var nodes = membership.nodeChanges();
@@ -94,7 +96,9 @@ public final class UpWiring {
                         machines.power(progress),
                         machines.provisioning(progress),
                         membership.rollingNodeUpdate(progress),
-                        progress),
+                        progress,
+                        quote,
+                        again),
                 new ProvisioningBatch(
                         inventory,
                         machines.provisioning(progress)

@@ -1,6 +1,8 @@
 package belt.provider;
 
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The spec of each machine of a request or a batch.
 ///
@@ -21,6 +23,9 @@ public record MachineSpec(
         String userData,
         Map<String, String> labels,
         Map<String, String> resolved) {
+    /// The key in `resolved` of the comma-separated regions that the provider may use if `region` is sold out.
+    public static final String FALLBACK_REGIONS = "elsewhere";
+
     public MachineSpec {
         labels = Map.copyOf(labels);
         resolved = Map.copyOf(resolved);
@@ -53,5 +58,14 @@ public record MachineSpec(
 
     public MachineSpec withResolved(Map<String, String> all) {
         return new MachineSpec(size, region, image, sshPublicKey, userData, labels, all);
+    }
+
+    /// Where a batch's machines may be created: its region, then the fallbacks.
+    public List<String> possibleRegions() {
+        return Stream.concat(
+                        Stream.of(region),
+                        Stream.of(resolved.getOrDefault(FALLBACK_REGIONS, "").split(",")))
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 }

@@ -54,4 +54,9 @@ public record ProviderOption(
         boolean prefix = key.endsWith(".*") && word.startsWith(key.substring(0, key.length() - 1));
         return word.equals(key) || prefix || !flag.isEmpty() && word.equals(flag);
     }
+
+    /// Whether it sets the size of machines for which none is given.
+    public boolean isDefaultSize() {
+        return key.equals("size") || key.equals("instance-type");
+    }
 }

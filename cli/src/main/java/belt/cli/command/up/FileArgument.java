@@ -55,7 +55,7 @@ final class FileArgument {
                 Path example = examples.resolve(name);
                 if (Files.isRegularFile(example)) {
                     call.out().detail("reading " + example);
-                    return read(example, maxNames);
+                    return read(call, example, maxNames);
                 }
             }
         }
@@ -64,7 +64,7 @@ final class FileArgument {
 
     /// `.belt` belongs to the working directory. From elsewhere `up` would make the cluster a second time, and `down` find none.
     private static ClusterFile besideItsState(Call call, Path path, int maxNames) {
-        ClusterFile file = read(path, maxNames);
+        ClusterFile file = read(call, path, maxNames);
         Path folder = path.toAbsolutePath().normalize().resolveSibling("");
         var beside = new Workspace(folder.resolve(Workspace.FOLDER), Access.READ_ONLY);
         if (beside.clusters().contains(file.name())
@@ -82,8 +82,8 @@ final class FileArgument {
         return file;
     }
 
-    private static ClusterFile read(Path file, int maxNames) {
+    private static ClusterFile read(Call call, Path file, int maxNames) {
         PlanInputs.addFile(file);
-        return ClusterFileReader.read(file, maxNames);
+        return ClusterFileReader.read(file, maxNames, call.io().env());
     }
 }

@@ -37,6 +37,12 @@ final class Up implements Command {
                     .help(
                             "let nodes pull images of compose files with what docker login keeps here");
 
+    private final UpRounds.PlanExecutor executor;
+
+    Up(UpRounds.PlanExecutor executor) {
+        this.executor = executor;
+    }
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -108,7 +114,8 @@ final class Up implements Command {
                                                 sized(call, context, file, fresh),
                                                 compose,
                                                 needs,
-                                                fresh)
+                                                fresh,
+                                                executor)
                                         .run());
         if (applied.isPresent()) {
             // without the lock: services may wait for machines that the autoscaler creates

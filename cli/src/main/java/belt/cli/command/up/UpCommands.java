@@ -2,6 +2,7 @@ package belt.cli.command.up;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
+import belt.operations.up.UpRunner;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class UpCommands implements Catalog {
     @Override
     public @Nullable Command find(String name) {
         return switch (name) {
-            case "up" -> new Up();
+            case "up" -> new Up(UpRunner::run);
             case "down" -> new Down();
             default -> null;
         };

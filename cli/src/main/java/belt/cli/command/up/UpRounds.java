@@ -8,6 +8,7 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
+import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.up.ClusterComparer;
@@ -15,6 +16,7 @@ import belt.operations.up.Comparison;
 import belt.operations.up.ComposePart;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
+import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -38,6 +40,13 @@ final class UpRounds {
     /// @param joined the names of new nodes
     record Applied(ClusterFile file, boolean changed, List<String> joined) {}
 
+    /// Executes a confirmed plan. Tests whose machines do not boot execute only a part of it.
+    @FunctionalInterface
+    interface PlanExecutor {
+        void run(UpRunner runner, Comparison plan) throws InterruptedException;
+    }
+
+    private final PlanExecutor executor;
     private final Call call;
     private final ClusterContext context;
     private final ClusterFile file;
@@ -54,7 +63,9 @@ final class UpRounds {
             ClusterFile file,
             ComposePart compose,
             List<ProviderType> needs,
-            boolean fresh) {
+            boolean fresh,
+            PlanExecutor executor) {
+        this.executor = executor;
         this.call = call;
         this.context = context;
         this.file = file;
@@ -69,7 +80,9 @@ final class UpRounds {
             while (true) {
                 Comparison plan = compare();
                 new UpWiring(context).buildCheck(compose).check(plan);
-                execution(plan).run(() -> execute(plan));
+                // --plan needs no credentials, so it asks for no prices
+                Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
+                execution(plan, quote).run(() -> execute(plan, quote));
                 if (executed.isEmpty()) {
                     return Optional.empty();
                 }
@@ -92,12 +105,15 @@ final class UpRounds {
                 : comparer.compare(call.access().writes());
     }
 
-    private void execute(Comparison plan) throws InterruptedException {
+    private void execute(Comparison plan, Quote quote) throws InterruptedException {
         fresh = false;
         var recorder =
                 new MembershipWiring(context)
                         .operationRecorder(call.again(), call.interrupts()::cancelled);
-        new UpWiring(context).runner(file, compose, recorder, () -> call.progress("up")).run(plan);
+        executor.run(
+                new UpWiring(context)
+                        .runner(file, compose, quote, recorder, () -> call.progress("up")),
+                plan);
         executed.add(plan);
     }
 
@@ -114,7 +130,7 @@ final class UpRounds {
                         .toList());
     }
 
-    private Execution execution(Comparison plan) throws InterruptedException {
+    private Execution execution(Comparison plan, Quote quote) {
         ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
         List<HostRequirements> missing =
                 plan.isEmpty() ? List.of() : missing(needs, compose, plan.steps());
@@ -144,8 +160,7 @@ final class UpRounds {
             }
             return execution.showing(call.out()::announce);
         }
-        // --plan needs no credentials, so it asks for no prices
-        Cost cost = call.planning() ? Cost.NONE : cost(plan);
+        Cost cost = quote.cost();
         return execution
                 .checking(() ->
                         call.out()
@@ -156,6 +171,7 @@ final class UpRounds {
                                                 + ", "
                                                 + (cost.isNothing() ? noCost(file) : cost.line())))
                 .showing(call.out()::announce)
+                .checking(() -> quote.lines().forEach(call.out()::say))
                 .guarded(() -> {
                     if (!plan.whole()) {
                         call.out().say(REST);
@@ -187,9 +203,9 @@ final class UpRounds {
                 });
     }
 
-    private Cost cost(Comparison plan) throws InterruptedException {
+    private Quote quote(Comparison plan) throws InterruptedException {
         try (Progress progress = call.progress("plan")) {
-            return new UpWiring(context).costEstimate(progress).of(plan.steps());
+            return new UpWiring(context).costEstimate(progress).of(plan.steps(), call.again());
         }
     }
 

@@ -116,7 +116,7 @@ public final class Creation implements StageLog {
         return Set.copyOf(record.batches().keySet());
     }
 
-    synchronized List<Batch> batches() {
+    public synchronized List<Batch> batches() {
         return List.copyOf(record.batches().values());
     }
 
@@ -130,7 +130,7 @@ public final class Creation implements StageLog {
     }
 
     /// Requests without a complete reply.
-    synchronized List<Batch> unanswered() {
+    public synchronized List<Batch> unanswered() {
         return record.unanswered();
     }
 

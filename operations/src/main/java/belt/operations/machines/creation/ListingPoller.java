@@ -134,7 +134,8 @@ final class ListingPoller {
     ///
     /// @return false if an existing machine has vanished
     boolean awaitActive() throws InterruptedException {
-        return awaitActive(_ -> true);
+        // a machine whose order was refused will not appear
+        return awaitActive(item -> item.stage() != Stage.PLANNED);
     }
 
     private boolean awaitActive(Predicate<Item> awaited) throws InterruptedException {

@@ -32,6 +32,7 @@ import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
+import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineState;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Makes machines through the journal, for every operation that needs some, and resumes or rolls back what was
@@ -130,8 +132,12 @@ public final class CreationOperations {
     /// The plan of an order, once names of machines that were just removed are free again.
     public CreatePlan plan(MachineOrder machineOrder, MachineProvider provider)
             throws InterruptedException {
-        FreeNames.await(context(provider), machineOrder.request().names());
-        return provider.plan(machineOrder.request());
+        return plan(machineOrder.request(), provider);
+    }
+
+    CreatePlan plan(CreateRequest request, MachineProvider provider) throws InterruptedException {
+        FreeNames.await(context(provider), request.names());
+        return provider.plan(request);
     }
 
     /// Carries out an order.
@@ -181,13 +187,21 @@ public final class CreationOperations {
     ///
     /// @return those that stay open, since their machines may not be nodes yet
     public List<Creation> finishFor(MachineOrder order) throws InterruptedException {
+        return finishFor(order, _ -> true);
+    }
+
+    /// @param resumable a further condition for resuming one
+    List<Creation> finishFor(MachineOrder order, Predicate<Creation> resumable)
+            throws InterruptedException {
         var unfinished = new ArrayList<Creation>();
         Set<String> names = Set.copyOf(order.request().names());
         for (Creation creation : open()) {
             if (creation.names().stream().noneMatch(names::contains)) {
                 continue;
             }
-            if (hasSameSettings(creation, order) && lacksOnly(creation, names)) {
+            if (hasSameSettings(creation, order)
+                    && resumable.test(creation)
+                    && lacksOnly(creation, names)) {
                 progress.note("continuing the create " + creation.operation() + " first");
                 OutcomeSummary.require(resume(creation).outcomes(), "were not made");
                 endIfBare(creation);
@@ -248,7 +262,17 @@ public final class CreationOperations {
                 names.stream()
                         .filter(name -> creation.find(name).filter(Item::isThere).isPresent())
                         .toList();
-        creation.giveUp(names.stream().filter(name -> !bought.contains(name)).toList());
+        List<String> cancelled = names.stream().filter(name -> !bought.contains(name)).toList();
+        Set<String> batches = creation.batchIds();
+        // the inventory still has machines that the provider accepted and then dropped
+        ledger.remove(
+                ledger.machines().stream()
+                        .filter(each ->
+                                each.state() == MachineState.NEW
+                                        && batches.contains(each.batch())
+                                        && cancelled.contains(each.name()))
+                        .toList());
+        creation.giveUp(cancelled);
         endIfBare(creation);
         return bought;
     }

@@ -19,6 +19,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Plans and creates the machines of a request. The caller holds the cluster's lock.
@@ -73,6 +75,23 @@ public final class MachineCreator {
     /// @param provider the provider's name
     public List<Outcome<Machine>> create(String provider, MachineRequest spec)
             throws InterruptedException {
+        return create(provider, spec, _ -> true, _ -> {});
+    }
+
+    /// The same, but buys only what the operator was shown.
+    ///
+    /// @throws belt.core.BeltException.Conflict if the provider's offer has changed since
+    public List<Outcome<Machine>> create(String provider, MachineRequest spec, Quote shown)
+            throws InterruptedException {
+        return create(provider, spec, shown::allowsResuming, shown::requireCovers);
+    }
+
+    private List<Outcome<Machine>> create(
+            String provider,
+            MachineRequest spec,
+            Predicate<Creation> resumable,
+            Consumer<CreatePlan> check)
+            throws InterruptedException {
         var machineOrder =
                 operatorAddress.guarded(
                         providers.type(provider),
@@ -86,10 +105,11 @@ public final class MachineCreator {
         if (providers.type(provider).can(Capability.TAGS)) {
             providers.keepReach(provider, spec.options()); // others keep records of their own
         }
-        List<Creation> earlier = creations.finishFor(machineOrder);
+        List<Creation> earlier = creations.finishFor(machineOrder, resumable);
         try (MachineProvider open = providers.open(provider, machineOrder.options(), progress)) {
-            CreationOperations.Made made =
-                    creations.make(machineOrder, open, creations.plan(machineOrder, open), earlier);
+            CreatePlan plan = creations.plan(machineOrder, open);
+            check.accept(plan);
+            CreationOperations.Made made = creations.make(machineOrder, open, plan, earlier);
             made.endIfAllAre(Stage.ADDRESSED);
             inventory.remember(made.outcomes());
             cluster.noteMadeByUp(clock);
@@ -121,7 +141,7 @@ public final class MachineCreator {
     /// @throws belt.core.BeltException.InvalidInput for a size, region, image or option that does not exist
     public CreatePlan plan(String provider, MachineRequest spec) throws InterruptedException {
         try (MachineProvider open = providers.open(provider, spec.options(), progress)) {
-            return open.plan(request(provider, spec));
+            return creations.plan(request(provider, spec), open);
         }
     }
 

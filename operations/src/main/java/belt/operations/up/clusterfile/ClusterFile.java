@@ -98,6 +98,7 @@ public record ClusterFile(
     /// @param roleGiven whether the file names the role; workers need not be named
     /// @param provider the provider's name
     /// @param size in the provider's spelling
+    /// @param sizeGiven whether the file has the key `size`; a default applies only to new machines
     /// @param region empty = the provider's default
     /// @param image empty = the provider's default
     /// @param system whose packages they use; empty for what they say of themselves
@@ -111,6 +112,7 @@ public record ClusterFile(
             boolean roleGiven,
             String provider,
             String size,
+            boolean sizeGiven,
             String region,
             String image,
             Optional<SystemRelease> system,
@@ -142,6 +144,7 @@ public record ClusterFile(
                     roleGiven,
                     provider,
                     size,
+                    sizeGiven,
                     region,
                     image,
                     system,

@@ -53,18 +53,20 @@ public final class ClusterFileReader {
 
     /// @param maxNames how many names a pattern may make
     /// @throws BeltException.InvalidInput if the file cannot be read or says something that cannot be
-    public static ClusterFile read(Path file, int maxNames) {
-        return parse(file.toString(), OperatorFile.text(file), maxNames);
+    public static ClusterFile read(Path file, int maxNames, Map<String, String> environment) {
+        return parse(file.toString(), OperatorFile.text(file), maxNames, environment);
     }
 
     /// With the usual limit of names.
     public static ClusterFile parse(String label, String text) {
-        return parse(label, text, NodePattern.LIMIT);
+        return parse(label, text, NodePattern.LIMIT, Map.of());
     }
 
     /// @param label what to call the text in messages
     /// @param maxNames how many names a pattern may make
-    public static ClusterFile parse(String label, String text, int maxNames) {
+    /// @param environment may set the default size of a provider
+    public static ClusterFile parse(
+            String label, String text, int maxNames, Map<String, String> environment) {
         YamlNode root = YamlNode.read(label, text);
         if (root instanceof YamlNode.Mapping keys
                 && keys.get("services") != null
@@ -84,7 +86,7 @@ public final class ClusterFileReader {
         var machines = new ArrayList<ClusterFile.Machines>();
         var groups = new ArrayList<Group>();
         for (YamlNode part : root.require(top, "machines").elements()) {
-            machines.add(machines(part, provider, maxNames));
+            machines.add(machines(part, provider, maxNames, environment));
             GroupKeys.group(part, part.entries(MACHINE), machines.getLast()).ifPresent(groups::add);
         }
         refuseTwice(machines, root);
@@ -178,19 +180,27 @@ public final class ClusterFileReader {
         return text;
     }
 
-    private static ClusterFile.Machines machines(YamlNode part, String provider, int maxNames) {
+    private static ClusterFile.Machines machines(
+            YamlNode part, String defaultProvider, int maxNames, Map<String, String> environment) {
         Map<String, YamlNode> keys = part.entries(MACHINE);
         List<String> names =
                 part.require(keys, "name")
                         .read(text -> NodePattern.expandAll(List.of(text), maxNames));
+        String provider =
+                keys.containsKey("provider")
+                        ? Providers.recorded(part(keys, "provider").text())
+                        : defaultProvider;
+        Map<String, String> options =
+                keys.containsKey("options") ? part(keys, "options").texts() : Map.of();
         return new ClusterFile.Machines(
                 names,
                 keys.containsKey("role") && part(keys, "role").read(ClusterFileReader::isManager),
                 keys.containsKey("role"),
-                keys.containsKey("provider")
-                        ? Providers.recorded(part(keys, "provider").text())
-                        : provider,
-                keys.containsKey("size") ? part(keys, "size").text() : "1gb",
+                provider,
+                keys.containsKey("size")
+                        ? part(keys, "size").text()
+                        : DefaultSize.of(provider, options, environment),
+                keys.containsKey("size"),
                 keys.containsKey("region") ? part(keys, "region").text() : "",
                 keys.containsKey("image") ? part(keys, "image").text() : "",
                 keys.containsKey("os")
@@ -199,7 +209,7 @@ public final class ClusterFileReader {
                 !keys.containsKey("engine")
                         || part(keys, "engine").read(ClusterFileReader::yesOrNo),
                 keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of(),
-                keys.containsKey("options") ? part(keys, "options").texts() : Map.of(),
+                options,
                 part.where());
     }
 

@@ -34,6 +34,7 @@ public record Group(String pattern, int min, int max, ClusterFile.Machines machi
                         false,
                         stored.provider(),
                         stored.size(),
+                        true,
                         stored.region(),
                         stored.image(),
                         Optional.of(stored.os())

@@ -234,7 +234,8 @@ public final class ClusterProviders {
     private Surroundings around(Waiting waiting) {
         return new Surroundings(
                 environment.clock(),
-                waiting,
+                // a simulated clock advances only when it is waited on
+                environment.clock() instanceof Waiting simulated ? simulated : waiting,
                 environment.env(),
                 environment.xdg("XDG_STATE_HOME", ".local/state").resolve("accounts"));
     }

@@ -29,7 +29,8 @@ class ClusterFileReaderTest {
 
     @Test
     void readsTheQuickstart() {
-        ClusterFile file = ClusterFileReader.read(Path.of("../examples/quickstart.yaml"), 5);
+        ClusterFile file =
+                ClusterFileReader.read(Path.of("../examples/quickstart.yaml"), 5, Map.of());
         assertThat(file.name()).isEqualTo("quickstart");
         assertThat(file.managers()).isEqualTo(3);
         assertThat(file.names())
@@ -176,9 +177,9 @@ class ClusterFileReaderTest {
     @Test
     void aPatternMakesAsManyNamesAsTheOperatorAllows() {
         String text = "cluster: c\nmachines: [{name: 'm[1:12]', role: manager}]";
-        assertThatThrownBy(() -> ClusterFileReader.parse("f", text, 11))
+        assertThatThrownBy(() -> ClusterFileReader.parse("f", text, 11, Map.of()))
                 .hasMessageContaining("makes 12 names, more than the limit of 11");
-        assertThat(ClusterFileReader.parse("f", text, 12).names()).hasSize(12);
+        assertThat(ClusterFileReader.parse("f", text, 12, Map.of()).names()).hasSize(12);
     }
 
     @Test

@@ -40,9 +40,6 @@ final class DriverFlags {
     private static final Set<String> REPEATED =
             Set.of("amazonec2-security-group", "amazonec2-open-port");
 
-    /// The options that name a machine's size, in the order to look.
-    private static final List<String> SIZES = List.of("size", "instance-type");
-
     /// Drivers of Docker Machine that belt lacks.
     private static final List<String> MISSING =
             List.of(
@@ -151,17 +148,15 @@ final class DriverFlags {
 
     /// The size to ask for.
     String size(Call call, ProviderType type, Map<String, String> options) {
-        for (String key : SIZES) {
-            Optional<ProviderOption> option =
-                    type.options().stream().filter(each -> each.key().equals(key)).findFirst();
-            if (option.isPresent()) {
-                return Optional.ofNullable(options.get(key))
-                        .or(() ->
-                                option.get().environment().stream()
-                                        .flatMap(name -> call.io().variable(name).stream())
-                                        .findFirst())
-                        .orElse(option.get().usual());
-            }
+        Optional<ProviderOption> option =
+                type.options().stream().filter(ProviderOption::isDefaultSize).findFirst();
+        if (option.isPresent()) {
+            return Optional.ofNullable(options.get(option.get().key()))
+                    .or(() ->
+                            option.get().environment().stream()
+                                    .flatMap(name -> call.io().variable(name).stream())
+                                    .findFirst())
+                    .orElse(option.get().usual());
         }
         return type.name().equals("generic") ? "existing" : DEFAULT_SIZE;
     }

@@ -2,6 +2,7 @@ package belt.provider.aws.testkit;
 
 import belt.provider.testkit.CloudGuest;
 import belt.provider.testkit.LoopbackServer;
+import belt.provider.testkit.VendorAccount;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /// A fake EC2 on loopback with realistic behaviour: instances take time to start, listings lag, requests are limited,
@@ -25,7 +27,7 @@ import javax.net.ssl.SSLContext;
 ///
 /// Accepts the access key `AKIDTEST` and, with the session token `session`, `ASIATEST`; does not check the signature's
 /// value.
-public final class FakeEc2 implements AutoCloseable {
+public final class FakeEc2 implements VendorAccount, AutoCloseable {
     /// A key without a session.
     public static final String ACCESS_KEY = "AKIDTEST";
 
@@ -74,11 +76,13 @@ public final class FakeEc2 implements AutoCloseable {
     }
 
     /// Turns on a seeded choice of EC2's faults.
+    @Override
     public void misbehave(long seed) {
         new SeededFaults(account, seed).misbehave();
     }
 
     /// Retires an instance type, deprecates the images and changes spot prices, as a year might.
+    @Override
     public void changeCatalog(long seed) {
         new SeededFaults(account, seed).changeCatalog();
     }
@@ -116,6 +120,7 @@ public final class FakeEc2 implements AutoCloseable {
     }
 
     /// The billed instances of all regions, for a test that boots them.
+    @Override
     public List<CloudGuest> guests() {
         var guests = new ArrayList<CloudGuest>();
         for (FakeRegion where : account.regions().values()) {
@@ -346,6 +351,32 @@ public final class FakeEc2 implements AutoCloseable {
     /// Action → the fields written so far.
     Map<String, Set<String>> written() {
         return Map.copyOf(written);
+    }
+
+    @Override
+    public List<Purchase> purchases() {
+        var all = new ArrayList<Purchase>();
+        for (FakeRegion where : account.regions().values()) {
+            synchronized (where) {
+                all.addAll(where.purchases);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public List<String> resources() {
+        return account.regions().keySet().stream()
+                .flatMap(region ->
+                        Stream.concat(
+                                liveInstances(region).stream(), keysAndGroups(region).stream()))
+                .filter(name -> !name.equals("default"))
+                .toList();
+    }
+
+    @Override
+    public void raiseQuota() {
+        faults().quota(Integer.MAX_VALUE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package belt.provider.aws.testkit;
 
+import belt.provider.testkit.VendorAccount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ final class FakeRegion {
     final String name;
     final List<String> zones;
     final FakeNetwork network;
+    final List<VendorAccount.Purchase> purchases = new ArrayList<>();
     final Map<String, FakeInstance> instances = new LinkedHashMap<>();
     final Map<String, Key> keys = new LinkedHashMap<>();
     final Map<String, Launched> tokens = new LinkedHashMap<>();

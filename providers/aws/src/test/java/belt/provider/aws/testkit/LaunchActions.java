@@ -1,5 +1,6 @@
 package belt.provider.aws.testkit;
 
+import belt.provider.testkit.VendorAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,6 +178,9 @@ final class LaunchActions {
             instance.groups.addAll(
                     groups.isEmpty() ? List.of("sg-default-" + region.name) : groups);
             region.instances.put(id, instance);
+            region.purchases.add(
+                    new VendorAccount.Purchase(
+                            id, instance.type, region.name, OnDemandBill.dollarsPerHour(instance)));
             made.add(instance);
         }
         return made;

@@ -1,5 +1,6 @@
 package belt.provider.digitalocean.testkit;
 
+import belt.provider.testkit.VendorAccount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +53,12 @@ final class DropletCalls {
                     new FakeDroplet(
                             account.dropletId(), name, spec, tags, asked(call), call.now(), delays);
             account.add(droplet);
+            account.purchases.add(
+                    new VendorAccount.Purchase(
+                            Long.toString(droplet.id),
+                            droplet.size.slug(),
+                            droplet.region,
+                            droplet.size.hourly()));
             made.add(droplet.shape(call.now()));
             if (account.failingCreations > 0) {
                 account.failingCreations--;

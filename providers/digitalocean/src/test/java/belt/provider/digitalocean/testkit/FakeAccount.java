@@ -1,5 +1,6 @@
 package belt.provider.digitalocean.testkit;
 
+import belt.provider.testkit.VendorAccount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class FakeAccount {
     final Map<String, Map<String, Object>> firewalls = new LinkedHashMap<>();
     final Map<String, String> tags = new TreeMap<>();
     final Catalogue catalogue = new Catalogue();
+    final List<VendorAccount.Purchase> purchases = new ArrayList<>();
 
     /// When each key becomes visible to other calls, by id.
     final Map<Long, Instant> keysVisible = new HashMap<>();

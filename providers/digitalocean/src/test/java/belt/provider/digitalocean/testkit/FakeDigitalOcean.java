@@ -2,6 +2,7 @@ package belt.provider.digitalocean.testkit;
 
 import belt.provider.testkit.CloudGuest;
 import belt.provider.testkit.LoopbackServer;
+import belt.provider.testkit.VendorAccount;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
@@ -20,12 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// A fake DigitalOcean on loopback with realistic behaviour: droplets take time to start, listings lag, calls are
 /// limited, replies get lost. Time is injected. `calls.txt` lists the supported calls. All state has one lock.
-public final class FakeDigitalOcean implements AutoCloseable {
+public final class FakeDigitalOcean implements VendorAccount, AutoCloseable {
     /// The only valid token.
     public static final String TOKEN = "dop_v1_test";
 
@@ -104,6 +106,7 @@ public final class FakeDigitalOcean implements AutoCloseable {
     }
 
     /// The billed droplets, for a test that boots them.
+    @Override
     public synchronized List<CloudGuest> guests() {
         return new Guests(account, clock.instant()).list();
     }
@@ -167,11 +170,13 @@ public final class FakeDigitalOcean implements AutoCloseable {
     }
 
     /// Turns on a seeded choice of DigitalOcean's faults.
+    @Override
     public synchronized void misbehave(long seed) {
         new SeededFaults(account, faults, seed).misbehave();
     }
 
     /// Retires a size and an image and raises prices, as a year might.
+    @Override
     public synchronized void changeCatalog(long seed) {
         new SeededFaults(account, faults, seed).changeCatalog();
     }
@@ -403,6 +408,21 @@ public final class FakeDigitalOcean implements AutoCloseable {
                     DropletCalls.require(call, account).removedAt = call.now();
             default -> throw ApiFailure.notFound();
         }
+    }
+
+    @Override
+    public synchronized List<Purchase> purchases() {
+        return List.copyOf(account.purchases);
+    }
+
+    @Override
+    public synchronized List<String> resources() {
+        return Stream.of(paid(), keys(), firewalls(), tags()).flatMap(List::stream).toList();
+    }
+
+    @Override
+    public void raiseQuota() {
+        dropletLimit(10_000);
     }
 
     @Override

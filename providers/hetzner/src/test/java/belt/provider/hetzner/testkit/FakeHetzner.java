@@ -4,6 +4,7 @@ import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.provider.testkit.CloudGuest;
 import belt.provider.testkit.LoopbackServer;
+import belt.provider.testkit.VendorAccount;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
@@ -28,7 +29,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// Hetzner Cloud's API for one project, on loopback: its budget, pages, limits and refusals. Its own lock guards all state.
-public final class FakeHetzner implements AutoCloseable {
+public final class FakeHetzner implements VendorAccount, AutoCloseable {
     public static final String TOKEN = "fake0hetzner0token";
 
     private static final int BUDGET = 3_600;
@@ -41,6 +42,7 @@ public final class FakeHetzner implements AutoCloseable {
     private final List<String> calls = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
     private final Deque<String> lostAnswers = new ArrayDeque<>();
+    private final List<Purchase> purchases = new ArrayList<>();
     private final LoopbackServer server;
     private long lastId = 1000;
     private long remaining = BUDGET;
@@ -60,6 +62,7 @@ public final class FakeHetzner implements AutoCloseable {
 
     /// Turns on a seeded choice of faults: types that are sold out, with or without notice, a closed location, a higher price in one
     /// location, a deprecated image, failing actions, a lost answer, and a limit of 5 or 10 servers. `ccx13` stays on sale in every zone.
+    @Override
     public synchronized void misbehave(long seed) {
         var random = new SplittableRandom(seed);
         for (String type : List.of("cx23", "cx33", "cax11", "cpx11", "cpx12")) {
@@ -95,6 +98,7 @@ public final class FakeHetzner implements AutoCloseable {
     }
 
     /// Changes types, prices and images as a year would. Existing servers keep their type and image.
+    @Override
     public synchronized void changeCatalog(long seed) {
         offers.advance(new SplittableRandom(seed), clock.instant());
     }
@@ -199,6 +203,7 @@ public final class FakeHetzner implements AutoCloseable {
                                                 "name")));
     }
 
+    @Override
     public synchronized List<CloudGuest> guests() {
         servers.advance(clock.instant());
         return servers.servers.values().stream()
@@ -405,6 +410,13 @@ public final class FakeHetzner implements AutoCloseable {
     }
 
     private Map<String, @Nullable Object> created(FakeServer made, Instant now) {
+        String location = Documents.text(made.location, "name");
+        purchases.add(
+                new Purchase(
+                        Long.toString(made.id),
+                        Documents.text(made.type, "name"),
+                        location,
+                        Offers.dollarsPerHour(made.type, location)));
         Instant end = now.plus(servers.delay);
         var first =
                 action(
@@ -486,6 +498,21 @@ public final class FakeHetzner implements AutoCloseable {
                                 last,
                                 "total_entries",
                                 chosen.size())));
+    }
+
+    @Override
+    public synchronized List<Purchase> purchases() {
+        return List.copyOf(purchases);
+    }
+
+    @Override
+    public List<String> resources() {
+        return things();
+    }
+
+    @Override
+    public void raiseQuota() {
+        limit(Integer.MAX_VALUE);
     }
 
     @Override

@@ -20,6 +20,8 @@ final class Offers {
                     location(3, "hel1", "Helsinki", "eu-central"),
                     location(4, "ash", "Ashburn", "us-east"));
 
+    private static final String ADDRESS_PRICE = "0.0008";
+    private static final double DOLLARS_PER_EURO = 1.2;
     private static final String[] EUROPE = {"fsn1", "nbg1", "hel1"};
 
     final List<Map<String, @Nullable Object>> types =
@@ -297,7 +299,7 @@ final class Offers {
                                 "type",
                                 "ipv4",
                                 "prices",
-                                prices("0.0008", List.of("fsn1", "nbg1", "hel1", "ash")))));
+                                prices(ADDRESS_PRICE, List.of("fsn1", "nbg1", "hel1", "ash")))));
     }
 
     /// By name or id.
@@ -311,5 +313,19 @@ final class Offers {
                         .toList();
         Refusal.unless(!found.isEmpty(), field);
         return found.getFirst();
+    }
+
+    /// With the IPv4 address, at belt's default exchange rate.
+    static double dollarsPerHour(Map<?, ?> type, String location) {
+        Map<?, ?> price =
+                Documents.list(type, "prices").stream()
+                        .map(Documents::object)
+                        .filter(each -> location.equals(each.get("location")))
+                        .findFirst()
+                        .orElseThrow();
+        return DOLLARS_PER_EURO
+                * (Double.parseDouble(
+                                Documents.text(Documents.object(price.get("price_hourly")), "net"))
+                        + Double.parseDouble(ADDRESS_PRICE));
     }
 }
