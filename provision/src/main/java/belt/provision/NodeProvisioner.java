@@ -35,6 +35,8 @@ public final class NodeProvisioner {
     /// Enough for a second attempt at an sshd that drops connections while it is busy.
     private static final Duration RUNNING_REACH = Duration.ofSeconds(3);
 
+private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(3);
+
     private final FactsReader factsReader;
     private final NodeFileRenderer renderer;
     private final StepRunner runner;
@@ -80,9 +82,10 @@ public final class NodeProvisioner {
     /// @param target how to log in
     /// @param spec the node's spec
     /// @param mayBoot whether it may still be starting; else one that accepts no login is given up within seconds
-    public record NodeRequest(SshTarget target, NodeSpec spec, boolean mayBoot) {
+    /// @param awaitAddress whether its provider assigned its cluster address, which may then appear late
+public record NodeRequest(SshTarget target, NodeSpec spec, boolean mayBoot, boolean awaitAddress) {
         public NodeRequest(SshTarget target, NodeSpec spec) {
-            this(target, spec, true);
+            this(target, spec, true, false);
         }
     }
 
@@ -204,7 +207,8 @@ public final class NodeProvisioner {
                     .await(deadline, what -> listener.onBoot().accept(node, what))
                     .ifPresent(notes::add);
             listener.onStage().accept(node, NodeStage.BOOT_DONE);
-            HostFacts facts = facts(session, wanted.spec());
+String assigned = wanted.awaitAddress() ? wanted.spec().network().told().clusterAddress() : "";
+HostFacts facts = new PrivateAddressWait(node, assigned, ADDRESS_POLL_INTERVAL, limits.stop()).await(() -> facts(session, wanted.spec()), deadline, what -> listener.onBoot().accept(node, what));
             if (OwnHostKey.isDue(facts.content(OwnHostKey.FILE))) {
                 OwnHostKey.make(session, client).ifPresent(notes::add);
             }
