@@ -35,7 +35,7 @@ public final class NodeProvisioner {
     /// Enough for a second attempt at an sshd that drops connections while it is busy.
     private static final Duration RUNNING_REACH = Duration.ofSeconds(3);
 
-private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(3);
 
     private final FactsReader factsReader;
     private final NodeFileRenderer renderer;
@@ -83,7 +83,8 @@ private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(3);
     /// @param spec the node's spec
     /// @param mayBoot whether it may still be starting; else one that accepts no login is given up within seconds
     /// @param awaitAddress whether its provider assigned its cluster address, which may then appear late
-public record NodeRequest(SshTarget target, NodeSpec spec, boolean mayBoot, boolean awaitAddress) {
+    public record NodeRequest(
+            SshTarget target, NodeSpec spec, boolean mayBoot, boolean awaitAddress) {
         public NodeRequest(SshTarget target, NodeSpec spec) {
             this(target, spec, true, false);
         }
@@ -207,8 +208,14 @@ public record NodeRequest(SshTarget target, NodeSpec spec, boolean mayBoot, bool
                     .await(deadline, what -> listener.onBoot().accept(node, what))
                     .ifPresent(notes::add);
             listener.onStage().accept(node, NodeStage.BOOT_DONE);
-String assigned = wanted.awaitAddress() ? wanted.spec().network().told().clusterAddress() : "";
-HostFacts facts = new PrivateAddressWait(node, assigned, ADDRESS_POLL_INTERVAL, limits.stop()).await(() -> facts(session, wanted.spec()), deadline, what -> listener.onBoot().accept(node, what));
+            String assigned =
+                    wanted.awaitAddress() ? wanted.spec().network().told().clusterAddress() : "";
+            HostFacts facts =
+                    new PrivateAddressWait(node, assigned, ADDRESS_POLL_INTERVAL, limits.stop())
+                            .await(
+                                    () -> facts(session, wanted.spec()),
+                                    deadline,
+                                    what -> listener.onBoot().accept(node, what));
             if (OwnHostKey.isDue(facts.content(OwnHostKey.FILE))) {
                 OwnHostKey.make(session, client).ifPresent(notes::add);
             }

@@ -1,8 +1,5 @@
 package belt.provision;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JoinScriptTest {
     private static final String ROOT =
@@ -110,7 +109,7 @@ class JoinScriptTest {
     void fillsTheGapsOfACall() {
         assertThat(JoinScript.filled(script(false, ""), List.of("w1", "w2"), "ams3", "T"))
                 .contains("names='w1 w2'")
-                .contains("<<'END_OF_FILE'\nT\nEND_OF_FILE")
+                .contains("<<'END_FILE'\nT\nEND_FILE")
                 .doesNotContain("@BELT_NAMES@")
                 .doesNotContain("@BELT_TICKET@");
     }
@@ -142,35 +141,37 @@ class JoinScriptTest {
     }
 
     /// Runs the parts of the script that find the addresses, on a machine with these. The first has the default route, and
-/// 172.31.0.77 appears when the script waits.
+    /// 172.31.0.77 appears when the script waits.
     private static String found(Path folder, String region, String addresses, String instanceData)
             throws IOException, InterruptedException {
         String text = JoinScript.filled(inSites(), List.of("w1"), region, "T");
         Path data = Files.writeString(folder.resolve("instance-data.json"), instanceData);
-        String ip = """
-        addresses='%s'
-        ip() {
-            [ $2 != route ] || { echo "$4 dev eth src ${addresses%%%% *} uid 0"; return; }
-            for a in $addresses; do
-                case "$*$a" in *' to '*/16172.31.*) ;; *' to '*) continue ;; esac
-                echo "2: eth inet $a/20 scope global eth"
-            done
-        }
-        say() { echo "$*"; }
-        pause() { addresses="$addresses 172.31.0.77"; }
-        """.formatted(addresses);
-String script =
+        String ip =
+                """
+                addresses='%s'
+                ip() {
+                    [ $2 != route ] || { echo "$4 dev eth src ${addresses%%%% *} uid 0"; return; }
+                    for a in $addresses; do
+                        case "$*$a" in *' to '*/16172.31.*) ;; *' to '*) continue ;; esac
+                        echo "2: eth inet $a/20 scope global eth"
+                    done
+                }
+                say() { echo "$*"; }
+                pause() { addresses="$addresses 172.31.0.77"; }
+                """
+                        .formatted(addresses);
+        String script =
                 "set -eu\n"
                         + ip
                         + between(text, "case '", "version=")
                         + between(text, "told()", "name=''")
                         + between(text, "address=''", "say \"join: $name")
                         + "echo $site $address $public $managers";
-        return run(script.replace("/run/cloud-init/instance-data.json", data.toString())); }
+        return run(script.replace("/run/cloud-init/instance-data.json", data.toString()));
+    }
 
-private static String run(String script) throws IOException, InterruptedException {
-Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true)
-                        .start();
+    private static String run(String script) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(shell.waitFor()).as(output).isZero();
         return output.strip();
@@ -226,19 +227,37 @@ Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true)
         assertThat(shell.waitFor()).isZero();
     }
 
-@Test
-void waitsForALatePrivateInterface(@TempDir Path folder) throws Exception {
-assertThat(found(folder, "eu-west-1", "198.51.100.9 100.64.0.3 172.17.0.1", "{}").lines()).containsExactly("join: waiting for an address in 172.31.0.0/16", "aws/eu-west-1 172.31.0.77 198.51.100.9 172.31.0.1:2377");
-}
+    @Test
+    void waitsForALatePrivateInterface(@TempDir Path folder) throws Exception {
+        assertThat(found(folder, "eu-west-1", "198.51.100.9 100.64.0.3 172.17.0.1", "{}").lines())
+                .containsExactly(
+                        "join: waiting for an address in 172.31.0.0/16",
+                        "aws/eu-west-1 172.31.0.77 198.51.100.9 172.31.0.1:2377");
+    }
 
-@Test
-void acceptsASecondaryRangeOfTheVpc(@TempDir Path folder) throws Exception {
-assertThat(found(folder, "eu-west-1", "100.64.0.9", "{}")).isEqualTo("aws/eu-west-1 100.64.0.9 172.31.0.1:2377");
-}
+    @Test
+    void acceptsASecondaryRangeOfTheVpc(@TempDir Path folder) throws Exception {
+        assertThat(found(folder, "eu-west-1", "100.64.0.9", "{}"))
+                .isEqualTo("aws/eu-west-1 100.64.0.9 172.31.0.1:2377");
+    }
 
-@ParameterizedTest
-@CsvSource({"w1,w1", "w10,w10", "w1.demo,w1", "w10.demo.example,w10", "w1.a.demo,w1.a", "w11,''"})
-void findsItsNameInAQualifiedHostName(String hostName, String name) throws Exception {
-assertThat(run("names='w1.a w1 w10'; hostname() { echo " + hostName + "; }\n" + between(inSites(), "name=''", "if [ -z") + "echo $name")).isEqualTo(name);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "w1,w1",
+        "w10,w10",
+        "w1.demo,w1",
+        "w10.demo.example,w10",
+        "w1.a.demo,w1.a",
+        "w11,''"
+    })
+    void findsItsNameInAQualifiedHostName(String hostName, String name) throws Exception {
+        assertThat(
+                        run(
+                                "names='w1.a w1 w10'; hostname() { echo "
+                                        + hostName
+                                        + "; }\n"
+                                        + between(inSites(), "name=''", "if [ -z")
+                                        + "echo $name"))
+                .isEqualTo(name);
+    }
 }

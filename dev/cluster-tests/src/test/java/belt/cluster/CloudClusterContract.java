@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.Condition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,6 +51,10 @@ abstract class CloudClusterContract extends SharedCluster {
         return List.of();
     }
 
+    Condition[] conditions() {
+        return new Condition[0];
+    }
+
     void describe(String keys) throws IOException {
         operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
     }
@@ -61,7 +66,7 @@ abstract class CloudClusterContract extends SharedCluster {
 
     @Override
     void make() throws IOException, InterruptedException {
-        bed = CloudBed.start(Operator.CLONE, operator.folder().resolve("disks"));
+        bed = CloudBed.start(Operator.CLONE, operator.folder().resolve("disks"), conditions());
         operator = operator.with(bed.environment());
         String machines = machines();
         for (String name : List.of("compose.yaml", "probe.py")) {

@@ -22,15 +22,6 @@ class ControllerServiceIT extends SharedCluster {
             autoscale: {controller: service, budget: 20/month, idle: 20s}
             """;
 
-    /// The fake's API is reached from the operator's computer alone, so the manager gets a tunnel there.
-    private static final String TUNNEL =
-            """
-            place=${DIGITALOCEAN_API_URL#*//}; place=${place%%/*}
-            belt ssh manager1 -- "nft 'table ip vendor { chain api { type nat hook output priority -150; ip daddr ${place%:*} tcp dport ${place#*:} redirect; }; }'"
-            ssh -F none -i .belt/sky/id_ed25519 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -N -R "${place#*:}:$place" "root@$(belt ip manager1)" >tunnel.log 2>&1 &
-            echo $! >pid
-            """;
-
     @SuppressWarnings("NullAway.Init") // set by make
     private CloudBed bed;
 
@@ -43,18 +34,17 @@ class ControllerServiceIT extends SharedCluster {
         sh.open(operator);
         operator.file("belt.yaml", FILE.replace("controller: service, ", ""));
         sh.ok("belt up -y --accept-risk cost; belt use sky");
-        sh.ok(TUNNEL);
     }
 
     @Override
     void remove() throws Exception {
-        sh.run("kill $(<pid); belt down -y --accept-risk data-loss");
+        sh.run("belt down -y --accept-risk data-loss");
         bed.close();
     }
 
     @Override
     String portrait() {
-        return sh.run("belt logs belt-autoscale; belt why pool; cat tunnel.log").out()
+        return sh.run("belt logs belt-autoscale; belt why pool").out()
                 + operator.portrait(List.of("manager1"));
     }
 

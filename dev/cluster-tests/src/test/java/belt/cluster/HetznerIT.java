@@ -3,11 +3,13 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
+import belt.cluster.cloud.Condition;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A cluster at the fake Hetzner, with a worker that has joined by its user data.
+/// A cluster at the fake Hetzner, with a worker that has joined by its user data. The machines start without an engine, and their
+/// private interface appears late.
 @Tag("full")
 class HetznerIT extends CloudClusterContract {
     @Override
@@ -28,6 +30,18 @@ class HetznerIT extends CloudClusterContract {
     @Override
     List<String> nodes() {
         return List.of("joiner1", "manager1", "worker1");
+    }
+
+    @Override
+    Condition[] conditions() {
+        return new Condition[] {Condition.NO_ENGINE, Condition.LATE_NETWORK};
+    }
+
+    @Test
+    void aJoiningMachineWaitsForItsPrivateAddress() {
+        assertThat(ok("ssh", "joiner1", "--", "cat /var/log/belt/join.log"))
+                .containsSubsequence(
+                        "waiting for an address in 10.", "joiner1 at 10.", "Setting up docker.io");
     }
 
     @Test

@@ -40,8 +40,9 @@ public enum ProvisionProblem implements ProblemCode {
     CLUSTER_ADDRESS(
             "provision.cluster-address",
             "Give the server a cluster-address that is one of its interfaces or their addresses"),
-    NO_PRIVATE_ADDRESS("provision.no-private-address", "Restart the machine, then run the command again"),
-NO_BUNDLE(
+    NO_PRIVATE_ADDRESS(
+            "provision.no-private-address", "Restart the machine, then run the command again"),
+    NO_BUNDLE(
             "provision.no-bundle",
             "Build it with ./belt version on a host of the machine's architecture, then run the command again"),
     BUNDLE_DAMAGED(

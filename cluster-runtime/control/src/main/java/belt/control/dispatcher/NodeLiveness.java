@@ -297,6 +297,7 @@ final class NodeLiveness {
     }
 
     private void down(NodeId id, String why, long nowNanos) {
+        LOG.info("marking node {} down: {}", id, why);
         proposedDown.add(id);
         downSince.put(id, nowNanos);
         proposer.propose(List.of(new Action.SetNodeDown(id, true, why)))

@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -59,15 +60,17 @@ public final class CloudBed {
         environment =
                 Map.ofEntries(
                         Map.entry(
-                                "AWS_ENDPOINT_URL_EC2", laptop.publish(ec2.endpoint()).toString()),
+                                "AWS_ENDPOINT_URL_EC2",
+                                services.publish(ec2.endpoint()).toString()),
                         Map.entry("BELT_AWS_METADATA_ENDPOINT", METADATA),
                         Map.entry("AWS_ACCESS_KEY_ID", FakeEc2.ACCESS_KEY),
                         Map.entry("AWS_SECRET_ACCESS_KEY", "secret"),
                         Map.entry(
                                 "DIGITALOCEAN_API_URL",
-                                laptop.publish(ocean.endpoint()).toString()),
+                                services.publish(ocean.endpoint()).toString()),
                         Map.entry("DIGITALOCEAN_ACCESS_TOKEN", FakeDigitalOcean.TOKEN),
-                        Map.entry("HCLOUD_ENDPOINT", laptop.publish(hetzner.endpoint()).toString()),
+                        Map.entry(
+                                "HCLOUD_ENDPOINT", services.publish(hetzner.endpoint()).toString()),
                         Map.entry("HCLOUD_TOKEN", FakeHetzner.TOKEN),
                         Map.entry("BELT_ADDRESS_URL", Services.OWN_ADDRESS),
                         Map.entry("NO_PROXY", "*"),
@@ -76,15 +79,21 @@ public final class CloudBed {
 
     /// @param clone the clone of belt
     /// @param folder for the machines' disks
-    public static CloudBed start(Path clone, Path folder) throws IOException, InterruptedException {
+    public static CloudBed start(Path clone, Path folder, Condition... wanted)
+            throws IOException, InterruptedException {
         Laptop.requireNoNetwork();
         Image image = Image.ensure(clone);
+        Set<Condition> conditions = Set.copyOf(List.of(wanted));
+        if (conditions.contains(Condition.NO_ENGINE)) {
+            image = image.withoutEngine(clone);
+        }
         return new CloudBed(
                 new Datacentre.Ground(
-                        Internet.create(),
+                        Internet.create(conditions.contains(Condition.DISTANCE)),
                         image,
                         Files.createDirectories(folder),
-                        new AtomicInteger()));
+                        new AtomicInteger(),
+                        conditions));
     }
 
     /// No address is given out twice.
@@ -108,6 +117,20 @@ public final class CloudBed {
 
     public FakeHetzner hetzner() {
         return hetzner;
+    }
+
+    /// Turns on a seeded choice of each vendor's faults.
+    public void misbehave(long seed) {
+        ec2.misbehave(seed);
+        ocean.misbehave(seed);
+        hetzner.misbehave(seed);
+    }
+
+    /// Changes the operator's public address, which breaks open connections.
+    ///
+    /// @param address {@link #OPERATOR}, or one from 198.51.100.16 to 198.51.100.63
+    public void moveOperator(String address) throws InterruptedException {
+        laptop.moveTo(address);
     }
 
     /// The server in the office; the first call boots it.
@@ -170,6 +193,6 @@ public final class CloudBed {
         }
         laptop.disconnect();
         services.close();
-        ground.internet().namespace().remove();
+        ground.internet().remove();
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -19,12 +20,18 @@ import org.jspecify.annotations.Nullable;
 /// removes it. Each host is owned by a thread of its own.
 final class Datacentre {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration HOTPLUG_DELAY = Duration.ofSeconds(15);
 
     /// What all clouds of a bed share.
     ///
     /// @param folder for the machines' disks
     /// @param starts counts the starts of machines
-    record Ground(Internet internet, Image image, Path folder, AtomicInteger starts) {}
+    record Ground(
+            Internet internet,
+            Image image,
+            Path folder,
+            AtomicInteger starts,
+            Set<Condition> conditions) {}
 
     private final Ground ground;
     private final Wiring wiring;
@@ -96,6 +103,7 @@ final class Datacentre {
                     network = null;
                 } else if (network != null) {
                     network.enforce(guest);
+                    hotplugIfDue(host, network, guest);
                 } else if (guest.powered()) {
                     restarts = guest.restarts();
                     network =
@@ -104,6 +112,7 @@ final class Datacentre {
                                     wiring,
                                     guest,
                                     ground.starts().incrementAndGet());
+                    hotplugIfDue(host, network, guest);
                     host.start(guest, network.machine());
                 }
             }
@@ -113,6 +122,14 @@ final class Datacentre {
                 network.remove();
             }
             hosts.remove(first.id());
+        }
+    }
+
+    private void hotplugIfDue(Host host, Hypervisor network, CloudGuest guest)
+            throws IOException, InterruptedException {
+        if (!ground.conditions().contains(Condition.LATE_NETWORK)
+                || host.startedUserData(guest, HOTPLUG_DELAY)) {
+            network.hotplug(wiring, guest);
         }
     }
 

@@ -7,6 +7,8 @@ import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 
 /// A real host that boots the {@link Image}, with the seed that cloud-init's data source NoCloud reads.
@@ -55,6 +57,18 @@ record Host(GuestMachine machine, Image image) {
                         "public-ipv4", guest.addresses().publicAddress()));
         Files.writeString(seed.resolve("user-data"), guest.seed().userData());
         machine.start(image.root(), network.kernel());
+    }
+
+    /// Whether cloud-init reached the stage that runs user data at least this long ago.
+    boolean startedUserData(CloudGuest guest, Duration ago) throws IOException {
+        Path marker =
+                machine.layer()
+                        .resolve(
+                                "var/lib/cloud/instances/"
+                                        + guest.id()
+                                        + "/sem/config_scripts_user");
+        return Files.exists(marker)
+                && Files.getLastModifiedTime(marker).toInstant().plus(ago).isBefore(Instant.now());
     }
 
     private static void writeYaml(Path file, Map<String, Object> values) throws IOException {

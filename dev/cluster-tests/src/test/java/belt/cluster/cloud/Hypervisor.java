@@ -11,6 +11,7 @@ final class Hypervisor {
     private final Namespace own;
     private final Namespace machine;
     private String rules = "";
+    private boolean hotplugged;
 
     private Hypervisor(Internet internet, Namespace own, Namespace machine) {
         this.internet = internet;
@@ -44,6 +45,14 @@ final class Hypervisor {
 
     Namespace machine() {
         return machine;
+    }
+
+    /// Runs {@link Wiring#hotplug}, once.
+    void hotplug(Wiring wiring, CloudGuest guest) throws InterruptedException {
+        if (!hotplugged) {
+            wiring.hotplug(machine, own, guest.addresses());
+            hotplugged = true;
+        }
     }
 
     /// Replaces the rules in one transaction. As at both vendors, connections that exist continue.

@@ -1,52 +1,83 @@
 package belt.cluster.cloud;
 
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.provider.local.GuestMachine;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 
 /// What every machine boots, whichever image was asked for. It is made once, and kept for later runs.
 ///
-/// @param root Debian with systemd, an engine and cloud-init
+/// @param root Debian with systemd and cloud-init
 /// @param packages an apt source with what the machines may install
 record Image(Path root, Path packages) {
     private static final Path CACHE = Path.of("/var/cache/belt-clouds");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    /// The image with an engine.
+    ///
     /// @param clone the clone whose `dev/cloud-packages` fetches the packages
     static Image ensure(Path clone) throws IOException, InterruptedException {
-        String hostNetwork = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
-        Command.of(clone.resolve("dev/cloud-packages").toString())
-                .in(new NetNamespace(Path.of(hostNetwork)))
-                .within(TIMEOUT)
-                .output();
+        fetch(clone, List.of());
         Path packages = CACHE.resolve("apt");
-        Path lock = CACHE.resolve("image.lock");
-        try (var file =
-                        FileChannel.open(
-                                lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (var file = lockFile();
                 var _ = file.lock()) {
-            Path base = GuestMachine.base(CACHE.resolve("bases"));
-            String script = script();
-            String recipe = base + script + Files.readString(packages.resolve("Packages"));
-            Path root = CACHE.resolve("image-" + Sha256.ofText(recipe).substring(0, 16));
-            if (!Files.isDirectory(root)) {
-                Files.move(make(script, base, packages), root);
-            }
-            return new Image(root, packages);
+            return new Image(
+                    derive(GuestMachine.base(CACHE.resolve("bases")), "image.sh", packages),
+                    packages);
         }
     }
 
-    private static Path make(String script, Path base, Path packages) throws InterruptedException {
+    /// This image with the engine in its apt source instead of its root.
+    Image withoutEngine(Path clone) throws IOException, InterruptedException {
+        fetch(
+                clone,
+                List.of(
+                        "engine",
+                        "docker.io",
+                        "?exact-name(docker-cli)",
+                        "?exact-name(docker-buildx)",
+                        "ca-certificates",
+                        "iproute2",
+                        "nftables",
+                        "dnsmasq-base",
+                        "wireguard-tools",
+                        "wireguard-go"));
+        try (var file = lockFile();
+                var _ = file.lock()) {
+            return new Image(derive(root, "remove-engine.sh", packages), CACHE.resolve("engine"));
+        }
+    }
+
+    private static void fetch(Path clone, List<String> arguments) throws InterruptedException {
+        var command = new ArrayList<>(List.of(clone.resolve("dev/cloud-packages").toString()));
+        command.addAll(arguments);
+        String hostNetwork = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
+        Command.of(command).in(new NetNamespace(Path.of(hostNetwork))).within(TIMEOUT).output();
+    }
+
+    private static FileChannel lockFile() throws IOException {
+        return FileChannel.open(
+                CACHE.resolve("image.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /// Runs a script that makes one root from another, unless its result is cached.
+    private static Path derive(Path base, String name, Path packages)
+            throws IOException, InterruptedException {
+        String script = ShellScript.load(Image.class, name).text();
+        String recipe = base + script + Files.readString(packages.resolve("Packages"));
+        Path root = CACHE.resolve("image-" + Sha256.ofText(recipe).substring(0, 16));
+        if (Files.isDirectory(root)) {
+            return root;
+        }
         String unfinished = CACHE.resolve("unfinished").toString();
         Command.of("rm", "-rf", "--one-file-system", unfinished).output();
         Command.of(
@@ -58,19 +89,13 @@ record Image(Path root, Path packages) {
                         "sh",
                         "-c",
                         script,
-                        "image.sh",
+                        name,
                         base.toString(),
                         unfinished,
                         packages.toString(),
                         Services.APT)
                 .within(TIMEOUT)
                 .output();
-        return Path.of(unfinished);
-    }
-
-    private static String script() throws IOException {
-        try (InputStream in = Objects.requireNonNull(Image.class.getResourceAsStream("image.sh"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return Files.move(Path.of(unfinished), root);
     }
 }

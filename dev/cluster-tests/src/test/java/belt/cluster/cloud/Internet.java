@@ -1,8 +1,10 @@
 package belt.cluster.cloud;
 
 import belt.net.Cidr;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The switches of the bed, in one namespace: the public segment, which carries all that crosses between sites, and one
 /// for each VPC. Nothing leads out of it. Thread-safe.
@@ -23,20 +25,30 @@ final class Internet {
     private final Namespace namespace;
     private final Map<String, String> vpcs = new HashMap<>();
 
-    private Internet(Namespace namespace) {
+    private final @Nullable LongDistanceLink distance;
+
+    private Internet(Namespace namespace, @Nullable LongDistanceLink distance) {
+        this.distance = distance;
         this.namespace = namespace;
     }
 
-    static Internet create() throws InterruptedException {
+    static Internet create(boolean distant) throws IOException, InterruptedException {
         Namespace namespace = Namespace.create("internet");
         namespace.ip(
                 """
-                link add %1$s address 02:00:00:00:00:01 up type bridge
+                link add %1$s address 02:00:00:00:00:01 up type bridge ageing_time 8640000
                 addr add %2$s/24 dev %1$s
                 route add 203.0.113.0/24 dev %1$s
                 """
                         .formatted(PUBLIC, Services.ADDRESS));
-        return new Internet(namespace);
+        return new Internet(namespace, distant ? LongDistanceLink.start(namespace) : null);
+    }
+
+    void remove() throws InterruptedException {
+        if (distance != null) {
+            distance.close();
+        }
+        namespace.remove();
     }
 
     Namespace namespace() {
@@ -65,6 +77,9 @@ final class Internet {
         from.connect(link, namespace, port, mtu);
         from.ip("link set %s address %s".formatted(link, mac(address)));
         namespace.ip("link set %s master %s".formatted(port, bridge));
+        if (distance != null && bridge.equals(PUBLIC)) {
+            distance.divert(port);
+        }
     }
 
     /// At once: the kernel removes the links of a namespace only some time after it.

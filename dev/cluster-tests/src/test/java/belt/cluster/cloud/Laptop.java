@@ -1,12 +1,17 @@
 package belt.cluster.cloud;
 
+import belt.core.shell.ShellScript;
 import belt.linux.Command;
-import java.net.URI;
+import java.util.List;
 
 /// The operator's machine: this process's network, behind a home router.
 final class Laptop {
     /// What the internet sees of it.
     static final String PUBLIC_ADDRESS = "198.51.100.2";
+
+    /// All public addresses that it can have, as an nftables set.
+    static final String POSSIBLE_ADDRESSES =
+            "{ " + PUBLIC_ADDRESS + ", 198.51.100.16-198.51.100.63 }";
 
     private final NatRouter router;
 
@@ -35,27 +40,25 @@ final class Laptop {
                         """)
                 .output();
         router.namespace().ip("addr add 192.168.178.1/24 dev lan\nlink set lan up");
-        nft("table ip vendors { chain api { type nat hook output priority -100; }; }");
+
         return new Laptop(router);
     }
 
-    /// Gives a server on loopback a public address: of a cloud on loopback belt would conclude that it is there too.
-    URI publish(URI loopback) throws InterruptedException {
-        nft(
-                "add rule ip vendors api ip daddr %s tcp dport %d redirect"
-                        .formatted(Services.ADDRESS, loopback.getPort()));
-        return URI.create(loopback.toString().replace(loopback.getHost(), Services.ADDRESS));
+    void moveTo(String publicAddress) throws InterruptedException {
+        Command.of(
+                        "sh",
+                        "-c",
+                        ShellScript.load(Laptop.class, "operator-address.sh")
+                                .withArguments(List.of(publicAddress))
+                                .text())
+                .output();
     }
 
     void disconnect() throws InterruptedException {
-        nft("delete table ip vendors");
+
         Command.of("ip", "-batch", "-")
                 .withStdin("link del wlan0\nroute del unreachable 169.254.0.0/16\n")
                 .output();
         router.namespace().remove();
-    }
-
-    private static void nft(String line) throws InterruptedException {
-        Command.of("nft", "-f", "-").withStdin(line + "\n").output();
     }
 }

@@ -39,7 +39,7 @@ public final class OwnServer {
 
     static OwnServer start(Datacentre.Ground ground) throws IOException, InterruptedException {
         NatRouter router = NatRouter.create(ground.internet(), "office", PUBLIC_ADDRESS);
-        router.forward(Laptop.PUBLIC_ADDRESS, 2222, ADDRESS + ":22");
+        router.forward(Laptop.POSSIBLE_ADDRESSES, 2222, ADDRESS + ":22");
         Namespace network = Host.network("server");
         router.namespace().connect("lan", network, "eth0", MTU);
         router.namespace().ip("addr add 192.168.1.1/24 dev lan");

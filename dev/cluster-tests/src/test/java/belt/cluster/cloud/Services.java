@@ -3,13 +3,18 @@ package belt.cluster.cloud;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executors;
 
-/// What belt and its machines expect of the internet: packages, and a service that tells a caller its address.
+/// What belt and its machines expect of the internet: packages, the vendors' APIs, and a service that tells a caller its address.
 final class Services implements AutoCloseable {
     static final String ADDRESS = "198.51.100.1";
     static final String APT = "http://" + ADDRESS + "/apt";
@@ -17,7 +22,11 @@ final class Services implements AutoCloseable {
 
     private final HttpServer server;
 
-    private Services(HttpServer server) {
+    private final Namespace namespace;
+    private final List<TcpRelay> relays = new ArrayList<>();
+
+    private Services(HttpServer server, Namespace namespace) {
+        this.namespace = namespace;
         this.server = server;
     }
 
@@ -30,7 +39,19 @@ final class Services implements AutoCloseable {
         server.createContext("/address", Services::tellAddress);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
-        return new Services(server);
+        return new Services(server, internet.namespace());
+    }
+
+    /// Makes a server on loopback reachable at a public address, for the operator and for machines.
+    URI publish(URI loopback) throws InterruptedException {
+        ServerSocket listener =
+                namespace
+                        .kernel()
+                        .call(() ->
+                                new ServerSocket(
+                                        loopback.getPort(), 256, InetAddress.ofLiteral(ADDRESS)));
+        relays.add(TcpRelay.start(listener, loopback));
+        return URI.create(loopback.toString().replace(loopback.getHost(), ADDRESS));
     }
 
     private static void sendFile(HttpExchange exchange, Path folder) throws IOException {
@@ -57,5 +78,6 @@ final class Services implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        relays.forEach(TcpRelay::close);
     }
 }

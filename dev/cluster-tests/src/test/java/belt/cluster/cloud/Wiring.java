@@ -60,17 +60,18 @@ enum Wiring {
         void connect(Namespace machine, Namespace hypervisor, CloudGuest.Addresses at)
                 throws InterruptedException {
             link(machine, "eth0", hypervisor, at.publicAddress(), 32, Internet.MTU);
-            link(machine, "eth1", hypervisor, at.privateAddress(), 32, vpcMtu());
             hypervisor.ip("addr add 172.31.1.1/32 dev lo");
-            machine.ip(
-                    """
-                    route add 172.31.1.1 dev eth0
-                    route add default via 172.31.1.1
-                    route add %1$s dev eth1
-                    route add %2$s via %1$s
-                    """
-                            .formatted(Cidr.parse(at.subnet()).addressAt(1), at.vpcRange()));
+            machine.ip("route add 172.31.1.1 dev eth0\nroute add default via 172.31.1.1");
             hypervisor.nft(APART);
+        }
+
+        @Override
+        void hotplug(Namespace machine, Namespace hypervisor, CloudGuest.Addresses at)
+                throws InterruptedException {
+            link(machine, "eth1", hypervisor, at.privateAddress(), 32, vpcMtu());
+            machine.ip(
+                    "route add %1$s dev eth1\nroute add %2$s via %1$s"
+                            .formatted(Cidr.parse(at.subnet()).addressAt(1), at.vpcRange()));
         }
     };
 
@@ -106,6 +107,10 @@ enum Wiring {
 
     abstract void connect(Namespace machine, Namespace hypervisor, CloudGuest.Addresses at)
             throws InterruptedException;
+
+    /// Adds the interfaces that the vendor attaches independently of the boot.
+    void hotplug(Namespace machine, Namespace hypervisor, CloudGuest.Addresses at)
+            throws InterruptedException {}
 
     /// The link has the same name at both ends, and carries only packets from the machine's address on it.
     private static void link(

@@ -221,7 +221,8 @@ public final class NodeProvisioning {
                                                     facts,
                                                     ca,
                                                     freshCertificates)),
-                            !(serversRun && Nodes.isExternal(machine)), !Nodes.isExternal(machine)));
+                            !(serversRun && Nodes.isExternal(machine)),
+                            !Nodes.isExternal(machine)));
         }
 
         var byName = new HashMap<String, Machine>();
