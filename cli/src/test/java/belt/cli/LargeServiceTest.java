@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
+import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.core.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,6 +57,12 @@ class LargeServiceTest {
                                                                             .error()
                                                                             .isEmpty())))
                     .isTrue();
+            run.belt(0, "service", "create", "-d", "--name", "small", "hello");
+            world.served().nodes().awaitRunning("small", 1);
+            List<ServiceSummary> both = api.services().requireAll(List.of("web", "small"));
+            TaskSamples samples = api.tasks().upToDate(both);
+            assertThat(samples.of(both.getLast())).hasSize(1);
+            assertThat(samples.of(both.getFirst())).hasSizeBetween(200, 400);
             List<String> names =
                     IntStream.rangeClosed(1, TASKS).mapToObj(slot -> "web." + slot).toList();
 

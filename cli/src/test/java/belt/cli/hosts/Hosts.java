@@ -4,6 +4,7 @@ import belt.core.testkit.Ports;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.http.server.ApiHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,13 +12,15 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// The machines `node1`, `node2`, … that the provider `hosted` makes in this order, before belt has touched them. The beltd of each is
 /// a node of one {@link TestCluster}.
 public final class Hosts implements AutoCloseable {
     private final ChangeGate gate = new ChangeGate();
+    private volatile Consumer<String> observer = _ -> {};
     private final TestCluster nodes =
-            TestCluster.builder().apis(api -> new GatedApi(api, gate)).start();
+            TestCluster.builder().apis(api -> observed(new GatedApi(api, gate))).start();
     private final List<Host> hosts = new ArrayList<>();
     private final Guests guests = new Guests(nodes);
     private final int sshPort = Ports.free();
@@ -42,6 +45,18 @@ public final class Hosts implements AutoCloseable {
                 Integer.toString(power.port()),
                 "BELT_API_PORT",
                 Integer.toString(nodes.apiPort()));
+    }
+
+    /// @param requests receives the method and path of each API request, before it is served
+    public void observe(Consumer<String> requests) {
+        observer = requests;
+    }
+
+    private ApiHandler observed(ApiHandler api) {
+        return exchange -> {
+            observer.accept(exchange.method() + " " + exchange.path());
+            api.answer(exchange);
+        };
     }
 
     public ChangeGate gate() {

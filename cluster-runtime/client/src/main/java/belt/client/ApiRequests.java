@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 final class ApiRequests {
     static final byte[] NOTHING = new byte[0];
 
+    /// Keeps a filter of ids or names within the API's limit for a request's head.
+    static final int MAX_FILTER_VALUES = 1_000;
+
     private static final int MAX_ATTEMPTS = 30;
 
     private final Wire wire;

@@ -17,6 +17,9 @@ public final class ClusterClient implements AutoCloseable {
     /// The port of the API on every node.
     public static final int PORT = 2376;
 
+    /// How many independent requests a command sends at once, so that they share one round trip.
+    public static final int MAX_CONCURRENT_REQUESTS = 64;
+
     private final ApiRequests api;
 
     private ClusterClient(ApiRequests api) {

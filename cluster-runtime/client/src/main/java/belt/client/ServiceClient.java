@@ -14,11 +14,15 @@ import belt.model.ServiceSpec;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 
 /// The cluster's services.
 public final class ServiceClient {
@@ -38,6 +42,23 @@ public final class ServiceClient {
     /// @param name id, name, or id prefix
     public ServiceSummary require(String name) {
         return ServiceSummary.of(api.getObject("/services/" + word(name)));
+    }
+
+    /// Like {@link #require} for several services, in the same order. Those given by name are read together, with their task counts.
+    public List<ServiceSummary> requireAll(Collection<String> names) {
+        var byName = new HashMap<String, ServiceSummary>();
+        names.stream()
+                .gather(Gatherers.windowFixed(ApiRequests.MAX_FILTER_VALUES))
+                .flatMap(some ->
+                        api
+                                .getList(
+                                        "/services"
+                                                + ApiRequests.filters(Map.of("name", some))
+                                                + "&status=true")
+                                .stream())
+                .map(ServiceSummary::of)
+                .forEach(service -> byName.put(service.name(), service));
+        return names.stream().map(name -> byName.computeIfAbsent(name, this::require)).toList();
     }
 
     /// Like {@link #require}; empty if there is none.
@@ -130,6 +151,16 @@ public final class ServiceClient {
     /// Rejects a spec with settings that the leader would ignore. Sends no request unless it has recent settings.
     public void requireSupport(ServiceSpec spec) {
         requireFeatures(spec.name(), ContainerFeatures.CURRENT.requiredBy(spec.container()));
+    }
+
+    /// The same for several specs. Each feature is checked once.
+    public void requireSupport(Collection<ServiceSpec> specs) {
+        var checked = new HashSet<String>();
+        for (ServiceSpec spec : specs) {
+            if (checked.addAll(ContainerFeatures.CURRENT.requiredBy(spec.container()))) {
+                requireSupport(spec);
+            }
+        }
     }
 
     void requireFeatures(String service, List<String> required) {

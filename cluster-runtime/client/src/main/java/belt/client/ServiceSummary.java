@@ -36,6 +36,8 @@ public record ServiceSummary(
         List<PublishedPort> ports,
         ServiceSpec spec,
         JsonObject document) {
+    static final int MAX_LISTED_TASKS = 5_000;
+
     public ServiceSummary {
         ports = List.copyOf(ports);
     }
@@ -108,7 +110,7 @@ public record ServiceSummary(
 
     /// Whether its tasks are too many to be read at once.
     public boolean isLarge() {
-        return spec.replicated() && Math.max(desired(), running()) > 5_000;
+        return spec.replicated() && Math.max(desired(), running()) > MAX_LISTED_TASKS;
     }
 
     /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
@@ -177,5 +179,10 @@ public record ServiceSummary(
                 .map(each ->
                         new NetworkAttachment(each.text("NetworkID"), List.of(each.text("Addr"))))
                 .toList();
+    }
+
+    /// Roughly how many tasks it has, without their history.
+    long estimatedTasks() {
+        return Math.max(desired, running) + document.number("ServiceStatus", "CompletedTasks");
     }
 }

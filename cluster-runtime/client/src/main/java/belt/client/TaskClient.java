@@ -6,6 +6,7 @@ import static belt.client.ApiRequests.word;
 
 import belt.client.link.TcpTunnel;
 import belt.model.route.ProbeRequest;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,17 @@ public final class TaskClient {
         return new TaskSummary.Sample(
                 TaskDecoder.decodeAll(api.list(reply.body())),
                 TaskDecoder.omitted(reply.header("belt-omitted-tasks")));
+    }
+
+    /// As {@link #sample} for several services. Sends no request yet.
+    public TaskSamples samples(
+            Collection<ServiceSummary> services, Map<String, List<String>> filters) {
+        return new TaskSamples(this, services, filters);
+    }
+
+    /// The same for the tasks that match their service's current spec.
+    public TaskSamples upToDate(Collection<ServiceSummary> services) {
+        return samples(services, Map.of("_up-to-date", List.of("true")));
     }
 
     static String samplePath(ServiceSummary service, Map<String, List<String>> filters) {

@@ -4,6 +4,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.PortTunnel;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -17,6 +18,10 @@ import java.util.Optional;
 public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_NODES = 32;
+    private static final int MAX_CONNECTIONS = 512;
+
+    /// By default, sshd drops connections when more than ten are logging in.
+    private static final int MAX_LOGINS = 8;
 
     /// Where one port answers.
     ///
@@ -48,13 +53,24 @@ public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
     /// @param machines the nodes, the one first whose address is to be shown
     public List<Answers> ask(Map<String, List<Integer>> published, List<Machine> machines)
             throws InterruptedException {
-        var answers = new ArrayList<Answers>();
+        var jobs = new ArrayList<Fanout.Job<Answers>>();
         for (Map.Entry<String, List<Integer>> service : published.entrySet()) {
             for (int port : service.getValue()) {
-                answers.add(ask(service.getKey(), port, machines));
+                jobs.add(
+                        new Fanout.Job<>(
+                                service.getKey(), () -> ask(service.getKey(), port, machines)));
             }
         }
-        return answers;
+        var translated = new TranslatedServers(cluster);
+        boolean tunnels =
+                machines.stream()
+                        .limit(MAX_NODES)
+                        .anyMatch(each -> translated.find(each).isPresent());
+        int parallel =
+                tunnels ? MAX_LOGINS : MAX_CONNECTIONS / Math.clamp(machines.size(), 1, MAX_NODES);
+        List<Outcome<Answers>> outcomes = new Fanout(parallel).run(jobs);
+        OutcomeSummary.require(outcomes, "could not be tested");
+        return OutcomeSummary.values(outcomes);
     }
 
     /// @param inside whether the node was asked through SSH

@@ -90,8 +90,17 @@ public final class TaskTable {
     }
 
     public void print(List<TaskSummary> tasks) {
+        printRows(rows(tasks, names(style.resolve() && !tasks.isEmpty())));
+    }
+
+    /// The tasks of one service, with nodes that several tables share.
+    public void print(ServiceSummary service, List<TaskSummary> tasks, NodeIndex nodes) {
+        printRows(rows(tasks, new Names(Map.of(service.id(), service.name()), Optional.of(nodes))));
+    }
+
+    private void printRows(List<Row> rows) {
         var pages = new Pages<>(call.out(), view(), style.format());
-        pages.add(rows(tasks, names(style.resolve() && !tasks.isEmpty())));
+        pages.add(rows);
         pages.end();
     }
 

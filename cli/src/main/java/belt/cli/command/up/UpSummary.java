@@ -6,7 +6,9 @@ import belt.cli.command.service.RouteReport;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.up.ComposePart;
 import belt.operations.up.PublishedPorts;
@@ -54,22 +56,25 @@ final class UpSummary {
             RouteReport.show(call, apis, names);
             return;
         }
-        call.out().list(NodeTable.view(""), manager.nodes().list());
-        for (String service : compose.published().keySet()) {
+        var nodes = new NodeIndex(manager);
+        call.out().list(NodeTable.view(""), nodes.all());
+        List<ServiceSummary> services = manager.services().requireAll(compose.published().keySet());
+        TaskSamples tasks =
+                manager.tasks().samples(services, Map.of("desired-state", List.of("running")));
+        var table = new TaskTable(call, manager, TaskTable.Style.PLAIN);
+        for (ServiceSummary seen : services) {
             call.out().line("");
-            ServiceSummary seen = manager.services().require(service);
             if (seen.isLarge()) {
                 call.out()
                         .line(
-                                service
+                                seen.name()
                                         + ": "
                                         + seen.running()
                                         + " of "
                                         + seen.desired()
                                         + " tasks run");
             } else {
-                new TaskTable(call, manager, TaskTable.Style.PLAIN)
-                        .print(List.of(seen), Map.of("desired-state", List.of("running")));
+                table.print(seen, tasks.of(seen), nodes);
             }
         }
         call.out().line("");

@@ -263,6 +263,11 @@ public final class Apis implements Connections.Kept {
         return MachineNodes.of(cluster, nodes);
     }
 
+    /// The same for the nodes with these names.
+    public MachineNodes machineNodes(ClusterClient manager, List<String> names) {
+        return MachineNodes.lookUp(cluster, manager, names);
+    }
+
     /// As {@link MachineNodes#find}.
     public Optional<NodeSummary> findNode(ClusterClient manager, String name) {
         return MachineNodes.lookUp(cluster, manager, List.of(name)).find(name);

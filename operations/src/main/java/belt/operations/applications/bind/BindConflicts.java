@@ -2,6 +2,7 @@ package belt.operations.applications.bind;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.core.StackLabel;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
@@ -25,18 +26,22 @@ public final class BindConflicts {
     public static void report(ClusterClient manager, Collection<String> services, Reporter out) {
         var volumes = new HashMap<String, Path>();
         var nodes = new TreeSet<String>();
-        for (ServiceSummary service : manager.services().list()) {
-            Map<String, Path> updated = updatedVolumes(service.spec());
-            if (services.contains(service.name()) && !updated.isEmpty()) {
-                volumes.putAll(updated);
-                manager.tasks().sample(service, Map.of()).tasks().stream()
-                        .filter(task ->
-                                !task.nodeId().isEmpty()
-                                        && (service.isJob()
-                                                || task.running()
-                                                || !task.desired().terminal()))
-                        .forEach(task -> nodes.add(task.nodeId()));
-            }
+        List<ServiceSummary> updated =
+                manager.services().list().stream()
+                        .filter(each ->
+                                services.contains(each.name())
+                                        && !updatedVolumes(each.spec()).isEmpty())
+                        .toList();
+        TaskSamples tasks = manager.tasks().samples(updated, Map.of());
+        for (ServiceSummary service : updated) {
+            volumes.putAll(updatedVolumes(service.spec()));
+            tasks.of(service).stream()
+                    .filter(task ->
+                            !task.nodeId().isEmpty()
+                                    && (service.isJob()
+                                            || task.running()
+                                            || !task.desired().terminal()))
+                    .forEach(task -> nodes.add(task.nodeId()));
         }
         if (nodes.isEmpty()) {
             return;

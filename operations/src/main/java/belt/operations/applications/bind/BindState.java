@@ -2,6 +2,7 @@ package belt.operations.applications.bind;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.model.LocalVolume;
 import belt.model.Mount;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What earlier deployments have made of a project's binds.
@@ -40,10 +42,15 @@ public record BindState(
         var volumes = new TreeSet<String>();
         var populated = new HashSet<String>();
         var paths = new HashSet<String>();
+        Predicate<ServiceSummary> mountsNodePath =
+                service ->
+                        binds.stream()
+                                .anyMatch(bind -> findNodeMount(service.spec(), bind).isPresent());
+        TaskSamples tasks =
+                manager.tasks().samples(live.stream().filter(mountsNodePath).toList(), Map.of());
         for (ServiceSummary service : live) {
             service.spec().container().projectMounts().forEach(each -> volumes.add(each.source()));
-            if (binds.stream().allMatch(bind -> findNodeMount(service.spec(), bind).isEmpty())
-                    || !isRejected(manager, service)) {
+            if (!mountsNodePath.test(service) || !isRejected(tasks, service)) {
                 services.put(service.name(), service.spec());
             }
         }
@@ -58,9 +65,9 @@ public record BindState(
         return new BindState(services, volumes, populated, paths);
     }
 
-    private static boolean isRejected(ClusterClient manager, ServiceSummary service) {
+    private static boolean isRejected(TaskSamples samples, ServiceSummary service) {
         List<TaskSummary> tasks =
-                manager.tasks().list(Map.of("service", List.of(service.id()))).stream()
+                samples.of(service).stream()
                         .filter(task ->
                                 task.spec()
                                         .container()

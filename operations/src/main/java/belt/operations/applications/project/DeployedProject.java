@@ -2,17 +2,23 @@ package belt.operations.applications.project;
 
 import belt.client.ClusterClient;
 import belt.client.ContainerDetails;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.Fanout;
 import belt.core.NaturalOrder;
+import belt.core.Outcome;
 import belt.core.StackLabel;
 import belt.model.ContainerSpec;
 import belt.model.ServiceName;
 import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.NodeIndex;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.service.Convergence;
@@ -20,8 +26,11 @@ import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.service.TaskName;
 import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +84,12 @@ public final class DeployedProject {
 
     /// The newest task of each slot, which corresponds to a container of Compose.
     public static List<TaskSummary> tasks(ClusterClient manager, ServiceSummary service) {
+        return tasks(manager.tasks().samples(List.of(service), Map.of()), service);
+    }
+
+    private static List<TaskSummary> tasks(TaskSamples samples, ServiceSummary service) {
         var newest = new TreeMap<String, TaskSummary>(NaturalOrder.INSTANCE);
-        manager.tasks().sample(service, Map.of()).tasks().stream()
+        samples.of(service).stream()
                 .filter(task ->
                         task.desired() != TaskState.REMOVE
                                 && (!service.isJob()
@@ -86,26 +99,70 @@ public final class DeployedProject {
         return List.copyOf(newest.values());
     }
 
-    /// Whether a task of the service has ended and is not replaced.
-    public static boolean hasExited(ClusterClient manager, ServiceSummary service) {
-        return service.schedule().isEmpty()
-                && (service.isJob() || service.running() < service.desired())
-                && tasks(manager, service).stream().anyMatch(task -> task.state().terminal());
+    /// The names of the services with a task that has ended and is not replaced.
+    static Set<String> exited(ClusterClient manager, List<ServiceSummary> services) {
+        List<ServiceSummary> candidates =
+                services.stream()
+                        .filter(each ->
+                                each.schedule().isEmpty()
+                                        && (each.isJob() || each.running() < each.desired()))
+                        .toList();
+        TaskSamples samples = manager.tasks().samples(candidates, Map.of());
+        return candidates.stream()
+                .filter(each ->
+                        tasks(samples, each).stream().anyMatch(task -> task.state().terminal()))
+                .map(ServiceSummary::name)
+                .collect(Collectors.toSet());
     }
 
     /// Asks the task's node; empty if the task is not running or the node cannot tell.
     public Optional<ContainerDetails> findContainer(TaskSummary task) throws InterruptedException {
-        if (!task.running() || task.containerId().isEmpty()) {
-            return Optional.empty();
+        return Optional.ofNullable(containers(List.of(task)).get(task.id()));
+    }
+
+    /// Inspects the containers of running tasks concurrently, and returns them by task id.
+    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
+            throws InterruptedException {
+        List<TaskSummary> running =
+                tasks.stream()
+                        .filter(task -> task.running() && !task.containerId().isEmpty())
+                        .toList();
+        if (running.isEmpty()) {
+            return Map.of();
         }
-        try {
-            return apis.of(apis.requireMachine(manager().nodes().require(task.nodeId())))
-                    .tasks()
-                    .findContainer(task);
-        } catch (BeltException e) {
-            out.detail("cannot inspect task " + task.id() + ": " + e.getMessage());
-            return Optional.empty();
+        ClusterClient manager = manager();
+        var nodes = new NodeIndex(manager);
+        nodes.read(running.stream().map(TaskSummary::nodeId).toList());
+        MachineNodes machines =
+                apis.machineNodes(
+                        manager,
+                        running.stream()
+                                .flatMap(task -> nodes.find(task.nodeId()).stream())
+                                .map(NodeSummary::hostname)
+                                .distinct()
+                                .toList());
+        var jobs = new ArrayList<Fanout.Job<Optional<ContainerDetails>>>();
+        for (TaskSummary task : running) {
+            nodes.find(task.nodeId())
+                    .ifPresent(node ->
+                            jobs.add(
+                                    new Fanout.Job<>(
+                                            task.id(),
+                                            () ->
+                                                    apis.of(machines.requireMachine(node))
+                                                            .tasks()
+                                                            .findContainer(task))));
         }
+        var containers = new HashMap<String, ContainerDetails>();
+        for (var outcome : new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done(var task, var found) ->
+                        found.ifPresent(container -> containers.put(task, container));
+                case Outcome.Failed(var task, var problem) ->
+                        out.detail("cannot inspect task " + task + ": " + problem.getMessage());
+            }
+        }
+        return containers;
     }
 
     /// Waits until the containers have started, and warns about those that have failed already.
@@ -113,19 +170,16 @@ public final class DeployedProject {
     /// @param changed the names of the services that were just created or updated
     public void awaitUp(Collection<String> services, Collection<String> changed)
             throws InterruptedException {
-        for (String service : services) {
-            convergence.await(
-                    new Dependency(service, Dependency.Condition.SERVICE_UP, true),
-                    changed.contains(service));
-        }
+        convergence.awaitUp(services, changed);
         warnOfDifferences(changed);
     }
 
     /// Warns about services that have exited, and about differences from Compose.
     public void warnOfDifferences(Collection<String> changed) throws InterruptedException {
-        for (String each : changed) {
-            ServiceSummary service = manager().services().require(each);
-            if (tasks(manager(), service).stream()
+        List<ServiceSummary> services = manager().services().requireAll(changed);
+        TaskSamples samples = manager().tasks().samples(services, Map.of());
+        for (ServiceSummary service : services) {
+            if (tasks(samples, service).stream()
                     .anyMatch(task ->
                             task.state() == TaskState.FAILED
                                     || task.desired() == TaskState.READY)) {
@@ -146,23 +200,47 @@ public final class DeployedProject {
 
     /// @throws BeltException.OperationFailed if a container is unhealthy or has exited with an error
     public void awaitHealthy(Collection<String> services) throws InterruptedException {
-        for (String service : services) {
+        var pending = new LinkedHashSet<>(services);
+        while (!pending.isEmpty()) {
+            String first = pending.getFirst();
             polling.require(
-                    service + " is healthy",
+                    first + " is healthy",
                     CoreProblem.DEADLINE,
-                    () -> isHealthy(manager().services().require(service)));
+                    () -> {
+                        removeHealthy(pending);
+                        return !pending.contains(first);
+                    });
         }
     }
 
-    private boolean isHealthy(ServiceSummary service) throws InterruptedException {
-        if (service.isJob()) {
-            return true;
+    private void removeHealthy(Set<String> pending) throws InterruptedException {
+        ClusterClient manager = manager();
+        List<ServiceSummary> services = manager.services().requireAll(pending);
+        List<ServiceSummary> checked = services.stream().filter(each -> !each.isJob()).toList();
+        TaskSamples samples = manager.tasks().samples(checked, Map.of());
+        Map<String, List<TaskSummary>> tasks =
+                checked.stream()
+                        .collect(
+                                Collectors.toMap(ServiceSummary::id, each -> tasks(samples, each)));
+        Map<String, ContainerDetails> containers =
+                containers(tasks.values().stream().flatMap(List::stream).toList());
+        for (ServiceSummary service : services) {
+            if (!isHealthy(service, tasks.getOrDefault(service.id(), List.of()), containers)) {
+                return;
+            }
+            pending.remove(service.name());
         }
-        for (TaskSummary task : tasks(manager(), service)) {
+    }
+
+    private boolean isHealthy(
+            ServiceSummary service,
+            List<TaskSummary> tasks,
+            Map<String, ContainerDetails> containers)
+            throws InterruptedException {
+        for (TaskSummary task : tasks) {
+            ContainerDetails container = containers.get(task.id());
             ContainerDetails.Health health =
-                    findContainer(task)
-                            .map(ContainerDetails::health)
-                            .orElse(ContainerDetails.Health.NONE);
+                    container == null ? ContainerDetails.Health.NONE : container.health();
             if (health == ContainerDetails.Health.UNHEALTHY || task.state() == TaskState.FAILED) {
                 throw new BeltException.OperationFailed(
                                 ServiceProblem.DOES_NOT_RUN,

@@ -42,18 +42,18 @@ public record ProjectPlan(
             LiveStack live,
             Options options)
             throws InterruptedException {
+        Set<String> exited = DeployedProject.exited(manager, live.of(spec.name()).services());
         var counters = new HashMap<String, Long>();
         var orphans = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.of(spec.name()).services()) {
             if (!spec.services().containsKey(service.name())) {
                 if (!options.inactive().contains(service.name())
-                        && (!OneOff.isOne(service.spec())
-                                || DeployedProject.hasExited(manager, service))) {
+                        && (!OneOff.isOne(service.spec()) || exited.contains(service.name()))) {
                     orphans.add(service);
                 }
             } else if ((options.recreated().contains(service.name())
                             && service.schedule().isEmpty())
-                    || DeployedProject.hasExited(manager, service)) {
+                    || exited.contains(service.name())) {
                 counters.put(service.name(), service.spec().task().forceUpdate() + 1);
             }
         }

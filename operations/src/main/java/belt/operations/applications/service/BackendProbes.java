@@ -12,10 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Tests through a proxy whether the services of routes respond. Used by one thread.
+/// Tests through a proxy whether the services of routes respond. Thread-safe; the lock guards the clients of the nodes.
 final class BackendProbes {
     /// How many other nodes are tried if the manager runs no proxy.
     private static final int MAX_NODES = 2;
@@ -23,7 +25,9 @@ final class BackendProbes {
     private record Backend(String service, int port, BackendProtocol protocol) {}
 
     private final Function<TaskSummary, Optional<ClusterClient>> nodeOf;
-    private final Map<Backend, Optional<Integer>> statuses = new HashMap<>();
+    private final Map<Backend, CompletableFuture<Optional<Integer>>> statuses =
+            new ConcurrentHashMap<>();
+    private final Map<String, Optional<ClusterClient>> nodes = new HashMap<>();
 
     /// @param nodeOf the API of a task's node, if the caller can reach it
     BackendProbes(Function<TaskSummary, Optional<ClusterClient>> nodeOf) {
@@ -46,7 +50,7 @@ final class BackendProbes {
 
     /// Makes the next check repeat the probes that did not succeed.
     void forgetFailures() {
-        statuses.values().removeIf(status -> status.orElse(0) != ProbeRequest.RESPONDED);
+        statuses.values().removeIf(status -> status.join().orElse(0) != ProbeRequest.RESPONDED);
     }
 
     /// @param ready the state of a route for which the proxy is ready
@@ -54,8 +58,12 @@ final class BackendProbes {
         Route route = ready.route();
         Optional<Integer> status =
                 statuses.computeIfAbsent(
-                        new Backend(ready.service(), route.port(), route.protocol()),
-                        _ -> probe(route, manager, proxies));
+                                new Backend(ready.service(), route.port(), route.protocol()),
+                                _ ->
+                                        CompletableFuture.supplyAsync(
+                                                () -> probe(route, manager, proxies),
+                                                Thread::startVirtualThread))
+                        .join();
         if (status.isEmpty()) {
             return new RouteState(
                     ready.service(), route, Stage.UNTESTED, ready.problem(), ready.next());
@@ -85,7 +93,9 @@ final class BackendProbes {
     private Optional<Integer> probe(Route route, ClusterClient manager, List<TaskSummary> proxies) {
         return Stream.concat(
                         proxies.stream().map(task -> ask(_ -> Optional.of(manager), task, route)),
-                        proxies.stream().limit(MAX_NODES).map(task -> ask(nodeOf, task, route)))
+                        proxies.stream()
+                                .limit(MAX_NODES)
+                                .map(task -> ask(this::findNode, task, route)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -99,5 +109,9 @@ final class BackendProbes {
         } catch (BeltException _) {
             return Optional.empty(); // the task is not on that node, or the node is unreachable
         }
+    }
+
+    private synchronized Optional<ClusterClient> findNode(TaskSummary task) {
+        return nodes.computeIfAbsent(task.nodeId(), _ -> nodeOf.apply(task));
     }
 }

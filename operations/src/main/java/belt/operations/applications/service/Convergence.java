@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,9 +94,10 @@ public final class Convergence {
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean converged =
                 polling.until(() -> {
-                    ClusterClient client = apis.recentManager();
-                    for (var each = waits.iterator(); each.hasNext(); ) {
-                        if (each.next().isOver(client, progress)) {
+                    ServicePoll poll = poll(waits.stream().map(wait -> wait.name).toList());
+                    Iterator<Wait> each = waits.iterator();
+                    for (ServiceSummary service : poll.services()) {
+                        if (each.next().isOver(poll, service, progress)) {
                             each.remove();
                         }
                     }
@@ -121,8 +125,8 @@ public final class Convergence {
                 dependency.text(),
                 CoreProblem.DEADLINE,
                 () -> {
-                    ClusterClient client = apis.recentManager();
-                    ServiceSummary now = client.services().require(dependency.service());
+                    ServicePoll poll = poll(List.of(dependency.service()));
+                    ServiceSummary now = poll.services().getFirst();
                     if (changed
                             && hasUpdateState(
                                     now,
@@ -133,11 +137,11 @@ public final class Convergence {
                                 new BeltException.OperationFailed(
                                         ServiceProblem.DOES_NOT_RUN,
                                         "the update of " + now.name() + " was rolled back");
-                        Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
+                        Stalled.lastFailure(poll.client(), now).ifPresent(problem::withDetail);
                         throw problem.withRemedy("belt why " + now.name());
                     }
                     if (dependency.condition() == Dependency.Condition.SERVICE_UP
-                            && isUp(client, now)) {
+                            && isUp(poll, now)) {
                         return true;
                     }
                     if (changed
@@ -147,9 +151,9 @@ public final class Convergence {
                         return false; // too early to look for the cause of a delay
                     }
                     return dependency.condition() == Dependency.Condition.SERVICE_STARTED
-                                    && tasks(client, now).stream()
+                                    && poll.tasks().of(now).stream()
                                             .anyMatch(task -> STARTED.contains(task.state()))
-                            || wait.isOver(client, Progress.NONE);
+                            || wait.isOver(poll, now, Progress.NONE);
                 });
     }
 
@@ -162,16 +166,51 @@ public final class Convergence {
                 job + " has completed",
                 CoreProblem.DEADLINE,
                 () -> {
-                    ClusterClient client = apis.recentManager();
-                    ServiceSummary now = client.services().require(job);
+                    ServicePoll poll = poll(List.of(job));
+                    ServiceSummary now = poll.services().getFirst();
                     return wait.isDone(
-                            client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
+                            poll.client(),
+                            now,
+                            JobRun.of(now, poll.tasks().of(now)),
+                            Progress.NONE);
                 });
+    }
+
+    /// Waits until the containers of these services have started.
+    ///
+    /// @param changed those that were just created or updated
+    public void awaitUp(Collection<String> services, Collection<String> changed)
+            throws InterruptedException {
+        var pending = new LinkedHashSet<>(services);
+        List<String> unchanged = services.stream().filter(each -> !changed.contains(each)).toList();
+        polling.require(
+                "a manager responds",
+                CoreProblem.DEADLINE,
+                () -> {
+                    ServicePoll poll = poll(unchanged);
+                    for (ServiceSummary service : poll.services()) {
+                        if (isUp(poll, service)
+                                || new Wait(service.name(), Instant.MAX)
+                                        .isOver(poll, service, Progress.NONE)) {
+                            pending.remove(service.name());
+                        }
+                    }
+                    return true;
+                });
+        for (String service : pending) {
+            await(
+                    new Dependency(service, Dependency.Condition.SERVICE_UP, true),
+                    changed.contains(service));
+        }
+    }
+
+    private ServicePoll poll(List<String> services) throws InterruptedException {
+        return ServicePoll.of(apis.recentManager(), services);
     }
 
     /// Waiting for one service.
     private final class Wait {
-        private final String service;
+
         private final Instant begun;
         private final Stability stable = new Stability();
         private final StallDetector stalls = new StallDetector();
@@ -187,15 +226,15 @@ public final class Convergence {
 
         /// @param begun tasks that had run for the monitor time by then are stable
         Wait(String service, Instant begun) {
-            this.service = service;
+
             this.begun = begun;
             this.name = service;
         }
 
-        boolean isOver(ClusterClient client, Progress progress) {
-            ServiceSummary now = client.services().require(service);
+        boolean isOver(ServicePoll poll, ServiceSummary now, Progress progress) {
+            ClusterClient client = poll.client();
             name = now.name();
-            TaskSummary.Sample sample = sample(client, now);
+            TaskSummary.Sample sample = poll.tasks().sample(now);
             List<TaskSummary> tasks = sample.tasks();
             Optional<String> next = JobRun.findNext(now);
             if (next.isPresent()) {
@@ -208,7 +247,7 @@ public final class Convergence {
                 checkUpdate(client, now);
                 return isDone(client, now, JobRun.of(now, tasks), progress);
             }
-            last = count(client, now, sample);
+            last = count(poll, now, sample);
             // an update that had paused before is no failure once all tasks run as the spec says
             pausedBefore &= hasUpdateState(now, UpdateStatus.State.PAUSED);
             if (!pausedBefore || !last.complete()) {
@@ -295,10 +334,10 @@ public final class Convergence {
     }
 
     /// An update with settings of its own has to finish, because it may still be rolled back.
-    private static boolean isUp(ClusterClient client, ServiceSummary service) {
+    private static boolean isUp(ServicePoll poll, ServiceSummary service) {
         return service.spec().replicated()
                 && (service.spec().update() == null || !isUpdating(service))
-                && tasks(client, service).stream()
+                && poll.tasks().of(service).stream()
                                 .filter(task ->
                                         task.status().exited()
                                                 || (task.running() && !task.desired().terminal()))
@@ -306,15 +345,6 @@ public final class Convergence {
                                 .distinct()
                                 .count()
                         >= service.spec().replicas();
-    }
-
-    /// Those of its present spec.
-    static List<TaskSummary> tasks(ClusterClient client, ServiceSummary service) {
-        return sample(client, service).tasks();
-    }
-
-    private static TaskSummary.Sample sample(ClusterClient client, ServiceSummary service) {
-        return client.tasks().sample(service, Map.of("_up-to-date", List.of("true")));
     }
 
     private static Duration monitor(ServiceSummary service) {
@@ -357,9 +387,9 @@ public final class Convergence {
     }
 
     private static Count count(
-            ClusterClient client, ServiceSummary service, TaskSummary.Sample sample) {
+            ServicePoll poll, ServiceSummary service, TaskSummary.Sample sample) {
         Set<String> usable =
-                client.nodes().list().stream()
+                poll.nodes().all().stream()
                         .filter(node -> node.state() != NodeState.DOWN)
                         .map(NodeSummary::id)
                         .collect(Collectors.toSet());
@@ -399,7 +429,7 @@ public final class Convergence {
         return new Count(
                 running.size() + sample.omittedRunning(),
                 ended,
-                wanted(client, service, bySlot, ended),
+                wanted(poll, service, bySlot, ended),
                 error,
                 since);
     }
@@ -415,20 +445,17 @@ public final class Convergence {
     }
 
     private static long wanted(
-            ClusterClient client,
-            ServiceSummary service,
-            Map<String, TaskSummary> bySlot,
-            long ended) {
+            ServicePoll poll, ServiceSummary service, Map<String, TaskSummary> bySlot, long ended) {
         if (!service.spec().global()) {
             return service.desired();
         }
         if (bySlot.isEmpty()) {
             // either no node is meant, or the managers have not evaluated the nodes yet
             boolean none =
-                    client.nodes().list().stream()
+                    poll.nodes().all().stream()
                                     .noneMatch(node ->
                                             node.state() == NodeState.UNKNOWN && !node.waits())
-                            && client.services().placement(service).stream()
+                            && poll.client().services().placement(service).stream()
                                     .noneMatch(node -> node.obstacles().isEmpty());
             return none ? 0 : -1;
         }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Reads the state of routes from the proxy's service and from the certificates and orders that the leader keeps for them.
@@ -81,7 +82,11 @@ public final class RouteStates {
         return services.stream()
                 .flatMap(service ->
                         Route.find(service.labels()).stream()
-                                .map(route -> states.state(service, route)))
+                                .map(route -> Map.entry(service, route)))
+                .gather(
+                        Gatherers.mapConcurrent(
+                                ClusterClient.MAX_CONCURRENT_REQUESTS,
+                                each -> states.state(each.getKey(), each.getValue())))
                 .toList();
     }
 

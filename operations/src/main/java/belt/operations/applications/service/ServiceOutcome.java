@@ -2,6 +2,7 @@ package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
@@ -12,10 +13,22 @@ import java.util.Optional;
 public final class ServiceOutcome {
     private ServiceOutcome() {}
 
+    /// The tasks that the other methods need for these services.
+    public static TaskSamples tasks(ClusterClient manager, List<ServiceSummary> services) {
+        return manager.tasks()
+                .upToDate(
+                        services.stream()
+                                .filter(each ->
+                                        each.isJob()
+                                                || each.running() == 0
+                                                || Convergence.isUpdating(each))
+                                .toList());
+    }
+
     /// Whether its update was paused or rolled back, or its tasks fail. A completed update remains a success if tasks fail later.
-    public static boolean hasFailed(ClusterClient manager, ServiceSummary service) {
+    public static boolean hasFailed(TaskSamples upToDate, ServiceSummary service) {
         Optional<UpdateStatus> update = service.updateStatus();
-        if (service.schedule().isPresent() || hasCompleted(manager, service)) {
+        if (service.schedule().isPresent() || hasCompleted(upToDate, service)) {
             return false;
         }
         if (update.isPresent() && update.get().state() != UpdateStatus.State.UPDATING) {
@@ -24,24 +37,23 @@ public final class ServiceOutcome {
         if (update.isEmpty() && service.running() > 0) {
             return false;
         }
-        return Convergence.tasks(manager, service).stream()
-                .anyMatch(task -> !task.status().error().isEmpty());
+        return upToDate.of(service).stream().anyMatch(task -> !task.status().error().isEmpty());
     }
 
     /// Whether deploying it runs it once: a job without a schedule, or a service that has exited successfully and is not restarted.
-    public static boolean runsOnce(ClusterClient manager, ServiceSummary service) {
-        return service.isJob() ? service.schedule().isEmpty() : hasCompleted(manager, service);
+    public static boolean runsOnce(TaskSamples upToDate, ServiceSummary service) {
+        return service.isJob() ? service.schedule().isEmpty() : hasCompleted(upToDate, service);
     }
 
     /// Whether it has run to its end successfully.
-    public static boolean hasCompleted(ClusterClient manager, ServiceSummary service) {
+    public static boolean hasCompleted(TaskSamples upToDate, ServiceSummary service) {
         if (service.isJob()) {
-            return JobRun.of(service, Convergence.tasks(manager, service)).complete();
+            return JobRun.of(service, upToDate.of(service)).complete();
         }
         if (service.running() > 0) {
             return false;
         }
-        List<TaskSummary> tasks = Convergence.tasks(manager, service);
+        List<TaskSummary> tasks = upToDate.of(service);
         return tasks.stream().anyMatch(task -> task.state() == TaskState.COMPLETE)
                 && tasks.stream().allMatch(task -> task.state().compareTo(TaskState.RUNNING) > 0);
     }

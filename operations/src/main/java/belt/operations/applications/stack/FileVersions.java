@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
@@ -12,10 +13,12 @@ import belt.model.UpdateStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// A secret or config never changes in the cluster, so new content becomes a new version: `shop_key.v2` after `shop_key`. The first one
@@ -38,8 +41,16 @@ final class FileVersions {
             StackSpec wanted, LiveStack live, BiPredicate<SharedFile, Bytes> hasContent) {
         StackSpec resolved = wanted;
         var files = new ArrayList<FileSpec>();
+        Iterator<String> versions =
+                wanted.files().stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        ClusterClient.MAX_CONCURRENT_REQUESTS,
+                                        file -> version(wanted, live, file, hasContent)))
+                        .toList()
+                        .iterator();
         for (FileSpec file : wanted.files()) {
-            String version = version(wanted, live, file, hasContent);
+            String version = versions.next();
             if (version.equals(file.name())) {
                 files.add(file);
                 continue;

@@ -36,8 +36,6 @@ public final class Images {
         PRIVATE
     }
 
-    private static final int MAX_PARALLEL = 8;
-
     private final Reporter out;
     private final Map<String, Secret> logins;
     private final LoginScope scope;
@@ -170,7 +168,8 @@ public final class Images {
                                         () -> manager.images().distribution(image, login(image))))
                         .toList();
         var found = new HashMap<String, PinnedImage>();
-        for (Outcome<ImageDistribution> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {
+        for (Outcome<ImageDistribution> outcome :
+                new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done<ImageDistribution>(var image, var descriptor) -> {
                     if (!descriptor.digest().isEmpty()) {

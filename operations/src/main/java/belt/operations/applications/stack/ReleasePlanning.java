@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.client.TaskSamples;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.state.Release;
@@ -26,6 +27,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
 
     static ReleasePlanning of(ClusterClient manager, StackSpec stack, LiveStack live) {
         ReleaseState state = ReleaseState.read(manager, stack.name(), live);
+        TaskSamples tasks = ServiceOutcome.tasks(manager, live.of(stack.name()).services());
         var skipped = new ArrayList<ServiceSpec>();
         var kept = new HashMap<String, ServiceSpec>();
         for (ServiceSpec job : state.stored().skippedJobs()) {
@@ -37,7 +39,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                     && !ReleaseState.isSame(
                             job, current.spec().withNetworkNames(live.networkNames()))
                     && wanted.task().forceUpdate() <= current.spec().task().forceUpdate()
-                    && ServiceOutcome.hasCompleted(manager, current)) {
+                    && ServiceOutcome.hasCompleted(tasks, current)) {
                 skipped.add(job);
                 kept.put(job.name(), current.spec());
             }

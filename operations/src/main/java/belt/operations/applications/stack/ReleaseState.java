@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
@@ -44,10 +45,11 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
         if (own.services().isEmpty() && stored.finished()) {
             return EMPTY; // new, or removed by a client that does not know releases
         }
+        TaskSamples tasks = ServiceOutcome.tasks(manager, own.services());
         var services = new ArrayList<ServiceSpec>();
         var jobs = new ArrayList<ServiceSpec>();
         for (ServiceSummary service : own.services()) {
-            (ServiceOutcome.runsOnce(manager, service) ? jobs : services)
+            (ServiceOutcome.runsOnce(tasks, service) ? jobs : services)
                     .add(Release.normalize(service.spec(), live.networkNames()));
         }
         services.sort(Comparator.comparing(ServiceSpec::name));
@@ -69,7 +71,7 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
                         || own.services().stream()
                                 .anyMatch(service ->
                                         stored.changed().contains(service.name())
-                                                && ServiceOutcome.hasFailed(manager, service)));
+                                                && ServiceOutcome.hasFailed(tasks, service)));
     }
 
     private static boolean isOneOff(ServiceSpec spec) {

@@ -141,7 +141,8 @@ public final class RollbackPlanner {
                             "job", service.name(), "stays: a rollback does not change backups"));
         }
         return ReleaseState.find(release.specs(), service.name()).isPresent()
-                        || ServiceOutcome.runsOnce(manager, service)
+                        || ServiceOutcome.runsOnce(
+                                ServiceOutcome.tasks(manager, List.of(service)), service)
                 ? Optional.of(
                         new StackStep.Keep("job", service.name(), "stays: a rollback runs no job"))
                 : Optional.empty();

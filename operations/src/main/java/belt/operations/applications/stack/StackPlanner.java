@@ -54,7 +54,7 @@ public final class StackPlanner {
             ClusterClient manager, StackSpec stack, LiveStack all, Options options)
             throws InterruptedException {
         LiveStack live = all.withoutServices(options.ignored());
-        stack.services().values().forEach(manager.services()::requireSupport);
+        manager.services().requireSupport(stack.services().values());
         // before registries are queried, which can take long
         StackChecks.check(stack, live, options.leftovers());
         ClaimPlan claims =

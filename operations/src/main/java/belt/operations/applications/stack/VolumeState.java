@@ -4,6 +4,7 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
@@ -72,11 +73,14 @@ public record VolumeState(
                     }
                 }
             });
-            for (ServiceSummary service : services) {
-                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses)) {
-                    addRunning(manager, service, copies);
-                }
-            }
+            List<ServiceSummary> users =
+                    services.stream()
+                            .filter(each ->
+                                    unclaimed.stream()
+                                            .anyMatch(new ServiceVolumes(each.spec())::uses))
+                            .toList();
+            TaskSamples tasks = manager.tasks().samples(users, Map.of());
+            users.forEach(service -> addRunning(tasks, service, copies));
             Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
             copies.values().forEach(holders -> holders.retainAll(ids));
         }
@@ -91,8 +95,8 @@ public record VolumeState(
 
     /// Reports lag behind tasks, and older nodes send none.
     private static void addRunning(
-            ClusterClient manager, ServiceSummary service, Map<String, Set<String>> copies) {
-        for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(service.id())))) {
+            TaskSamples tasks, ServiceSummary service, Map<String, Set<String>> copies) {
+        for (TaskSummary task : tasks.of(service)) {
             var volumes = new ServiceVolumes(service.spec().withTask(task.spec()));
             for (ServiceVolumes.VolumeMount mount : volumes.mounts()) {
                 if (task.running() && mount.plain()) {

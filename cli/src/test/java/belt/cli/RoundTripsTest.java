@@ -1,0 +1,232 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.term.Io;
+import belt.cli.term.Terminals;
+import belt.client.ImageClient;
+import belt.core.Sha256;
+import belt.core.tar.TarOutput;
+import belt.daemon.testkit.TestNode;
+import belt.model.image.ClusterImage;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.image.ServiceBuild;
+import belt.operations.workspace.invocation.Environment;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A deployment without changes takes as many round trips for twenty services as for two.
+class RoundTripsTest {
+    private static final String PING = "GET /_ping";
+
+    /// The requests that are sent for each web service. They must be in flight together, and then count as one round trip.
+    private static final Pattern CONCURRENT =
+            Pattern.compile("^POST /secrets|^GET /distribution|route-probe$");
+
+    private static final String PAIR =
+            """
+            web#:
+              IMAGE
+              depends_on: [task#]
+              secrets: [key#]
+              configs: [conf#]
+              volumes: ["data#:/data", "./file:/file:ro", "./dir#:/dir", "/srv/web#:/srv:ro"]
+              deploy: {update_config: {monitor: 1ms}}
+              x-belt: {routes: [{host: web#.test, port: 80, https: false}]}
+            task#:
+              build: app
+              deploy: SETTINGS
+            """;
+
+    @AutoClose private HostedCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = HostedCluster.startAlone();
+        TestNode node = cluster.hosts().nodes().node("node1");
+        node.stop();
+        node.machine().keepingImages();
+        node.start();
+        cluster.hosts().nodes().awaitReady();
+        cluster.await("the node stores images", () -> cluster.node("node1").keepsImages());
+        cluster.hosts().nodes().tasks().exit(task -> task.spec().job(), 0);
+        write("file", "content");
+        write("app/Dockerfile", "FROM scratch\nCOPY Dockerfile /\n");
+    }
+
+    @Test
+    void ofAStack() throws IOException {
+        writeClusterFile("compose: compose.yaml");
+        compare(
+                pair("image: registry.invalid/web#", "{mode: replicated-job}"),
+                "up",
+                "stack deploy shop",
+                "stack deploy -d shop");
+    }
+
+    /// Without jobs, which `compose up` runs again.
+    @Test
+    void ofAProject() throws IOException {
+        writeClusterFile("project: .");
+        compare(
+                pair("build: app", "{mode: global, update_config: {monitor: 1ms}}"),
+                "up",
+                "compose up --wait",
+                "compose up -d");
+    }
+
+    private static String pair(String image, String settings) {
+        return PAIR.replace("IMAGE", image).replace("SETTINGS", settings);
+    }
+
+    private void compare(String pair, String... commands) throws IOException {
+        var ofTwo = new HashMap<String, List<String>>();
+        for (int pairs : List.of(1, 10)) {
+            writeProject(pairs, pair);
+            storeBuilds();
+            cluster.belt(commands[0]);
+            for (String command : commands) {
+                List<String> trips = roundTrips(command, pairs);
+                System.out.printf(
+                        "belt %s, %d services: %d round trips%n", command, 2 * pairs, trips.size());
+                assertThat(trips)
+                        .as(command)
+                        .isNotEmpty()
+                        .containsExactlyInAnyOrderElementsOf(
+                                ofTwo.computeIfAbsent(command, _ -> trips));
+            }
+        }
+    }
+
+    private List<String> roundTrips(String command, int pairs) {
+        var trips = new CopyOnWriteArrayList<String>();
+        var barriers = new ConcurrentHashMap<String, CyclicBarrier>();
+        cluster.hosts()
+                .observe(request -> {
+                    Matcher concurrent = CONCURRENT.matcher(request);
+                    boolean container = request.startsWith("GET /containers/");
+                    if (!container && !concurrent.find()) {
+                        trips.add(request);
+                        return;
+                    }
+                    try {
+                        barriers.computeIfAbsent(
+                                        container ? "GET /containers" : concurrent.group(),
+                                        kind ->
+                                                new CyclicBarrier(
+                                                        container ? 2 * pairs : pairs,
+                                                        () -> trips.add(kind)))
+                                .await(20, TimeUnit.SECONDS);
+                    } catch (InterruptedException | BrokenBarrierException | TimeoutException _) {
+                        trips.add(request);
+                    }
+                });
+        BeltRun run = cluster.belt(command);
+        cluster.hosts().observe(_ -> {});
+        assertThat(run.out).as(command + "\n" + run.err).contains("nothing to do");
+        // The number of pings depends on the elapsed time.
+        assertThat(Collections.frequency(trips, PING)).as("pings of " + command).isLessThan(20);
+        trips.removeIf(PING::equals);
+        return trips;
+    }
+
+    private void writeClusterFile(String application) throws IOException {
+        write(
+                "belt.yaml",
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n"
+                        + application);
+    }
+
+    private void writeProject(int pairs, String pair) throws IOException {
+        var text = new StringBuilder("name: shop\n");
+        Map.of(
+                        "services",
+                        pair,
+                        "secrets",
+                        "key#: {file: ./file}",
+                        "configs",
+                        "conf#: {file: ./file}",
+                        "volumes",
+                        "data#: {}")
+                .forEach((section, entry) -> {
+                    text.append(section).append(":\n");
+                    IntStream.range(0, pairs)
+                            .forEach(i ->
+                                    text.append(entry.replace("#", Integer.toString(i)).indent(2)));
+                });
+        for (int i = 0; i < pairs; i++) {
+            write("dir" + i + "/app.conf", "setting");
+        }
+        write("compose.yaml", text.toString());
+    }
+
+    /// The node has no engine, so it is given the results of the builds.
+    private void storeBuilds() throws IOException {
+        var archive = new ByteArrayOutputStream();
+        byte[] layer = new byte[1024];
+        var tar = new TarOutput(archive);
+        tar.file(
+                "config.json",
+                "{\"architecture\":\"amd64\",\"os\":\"linux\",\"rootfs\":{\"type\":\"layers\",\"diff_ids\":[\"sha256:%s\"]}}"
+                        .formatted(Sha256.ofBytes(layer))
+                        .getBytes(StandardCharsets.UTF_8));
+        tar.file("layer.tar", layer);
+        tar.file(
+                "manifest.json",
+                "[{\"Config\":\"config.json\",\"Layers\":[\"layer.tar\"]}]"
+                        .getBytes(StandardCharsets.UTF_8));
+        tar.finish();
+        ImageClient images = cluster.api().images();
+        String digest = images.load(archive::writeTo, _ -> {});
+        Path folder = cluster.folder();
+        var silent = new PrintStream(OutputStream.nullOutputStream());
+        Environment environment =
+                new Io(
+                                InputStream.nullInputStream(),
+                                silent,
+                                silent,
+                                Terminals.NONE,
+                                cluster.operator().env,
+                                folder,
+                                folder,
+                                InstantSource.system(),
+                                () -> 0)
+                        .environment();
+        Compose compose = ComposeReader.read(List.of("compose.yaml"), folder, environment);
+        for (ServiceBuild build :
+                ProjectConverter.convert("shop", compose, environment).source().builds().values()) {
+            images.tag(ClusterImage.find(build.image()).orElseThrow().pinned(digest), _ -> {});
+        }
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = cluster.folder().resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+}

@@ -1,0 +1,76 @@
+package belt.client;
+
+import belt.core.BeltException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The tasks of several services, read on first use. Small services share a request, and each large one is sampled separately. Only the
+/// latest response is kept, so callers should ask for the services in their original order. Not thread-safe.
+public final class TaskSamples {
+    private final TaskClient client;
+    private final Map<String, List<String>> filters;
+
+    /// For each service id, the ids that are requested with it.
+    private final Map<String, List<String>> batches = new HashMap<>();
+
+    private final Map<String, TaskSummary.Sample> latest = new HashMap<>();
+
+    TaskSamples(
+            TaskClient client,
+            Collection<ServiceSummary> services,
+            Map<String, List<String>> filters) {
+        this.client = client;
+        this.filters = filters;
+        var batch = new ArrayList<String>();
+        long tasks = 0;
+        for (ServiceSummary service : services) {
+            if (service.estimatedTasks() > ServiceSummary.MAX_LISTED_TASKS) {
+                continue;
+            }
+            tasks += service.estimatedTasks();
+            if (tasks > ServiceSummary.MAX_LISTED_TASKS
+                    || batch.size() == ApiRequests.MAX_FILTER_VALUES) {
+                batch = new ArrayList<>();
+                tasks = service.estimatedTasks();
+            }
+            batch.add(service.id());
+            batches.put(service.id(), batch);
+        }
+    }
+
+    public List<TaskSummary> of(ServiceSummary service) {
+        return sample(service).tasks();
+    }
+
+    /// As {@link TaskClient#sample}.
+    public TaskSummary.Sample sample(ServiceSummary service) {
+        List<String> batch = batches.get(service.id());
+        if (batch != null && !latest.containsKey(service.id())) {
+            read(batch);
+        }
+        TaskSummary.Sample known = latest.get(service.id());
+        return known == null ? client.sample(service, filters) : known;
+    }
+
+    private void read(List<String> batch) {
+        var query = new HashMap<>(filters);
+        query.put("service", batch);
+        latest.clear();
+        try {
+            Map<String, List<TaskSummary>> tasks =
+                    client.list(query).stream()
+                            .collect(Collectors.groupingBy(TaskSummary::serviceId));
+            batch.forEach(id ->
+                    latest.put(
+                            id,
+                            new TaskSummary.Sample(tasks.getOrDefault(id, List.of()), List.of())));
+        } catch (BeltException.NotFound _) {
+            // One service was removed meanwhile. The others can still be read separately.
+            batch.forEach(batches::remove);
+        }
+    }
+}

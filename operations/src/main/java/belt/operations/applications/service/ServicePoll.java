@@ -1,0 +1,24 @@
+package belt.operations.applications.service;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
+import belt.operations.access.api.NodeIndex;
+import java.util.List;
+
+/// What one poll reads about some services. Their tasks and the nodes are read on first use, for all of them.
+///
+/// @param services in the requested order
+/// @param tasks those that match their service's current spec
+record ServicePoll(
+        ClusterClient client, List<ServiceSummary> services, TaskSamples tasks, NodeIndex nodes) {
+    /// @param names names or ids
+    static ServicePoll of(ClusterClient client, List<String> names) {
+        List<ServiceSummary> services =
+                names.size() == 1
+                        ? List.of(client.services().require(names.getFirst()))
+                        : client.services().requireAll(names);
+        return new ServicePoll(
+                client, services, client.tasks().upToDate(services), new NodeIndex(client));
+    }
+}
