@@ -157,7 +157,7 @@ public final class Belt {
                         new MachineCommands(),
                         new PowerCommands(),
                         new AccountCommands(),
-                        new ProviderCommands(),
+                        new ProviderCommands((words, io) -> run(words, io, tree())),
                         new UpCommands(),
                         new PlanCommands((words, io) -> run(words, io, tree()), Belt::findSpec),
                         new PlayCommands(),

@@ -2,7 +2,9 @@ package belt.cli.command.provider;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
+import belt.core.BeltException;
 import belt.operations.workspace.credential.CredentialFinder;
+import belt.provider.MachineProvider;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
 import belt.provider.Surroundings;
@@ -33,5 +35,15 @@ final class CheckContext {
                 new CredentialFinder(call.io().environment()).find(type, account),
                 around,
                 call.get(Globals.PARALLEL));
+    }
+
+    /// Empty if the provider does not report one.
+    static String accountId(ProviderType type, ProviderContext context)
+            throws InterruptedException {
+        try (MachineProvider provider = type.open(context)) {
+            return provider.check().id();
+        } catch (BeltException _) {
+            return ""; // the caller's next request reports the problem
+        }
     }
 }

@@ -1,15 +1,25 @@
 package belt.cli.command.provider;
 
+import belt.cli.command.Build;
 import belt.cli.command.Call;
+import belt.cli.command.CommandRunner;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.output.View;
 import belt.cli.problem.CliProblem;
+import belt.cli.term.Interrupts;
 import belt.core.BeltException;
+import belt.operations.machines.machine.Cost;
+import belt.operations.machines.machine.HostRequirements;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
-import belt.operations.workspace.state.StateProblem;
+import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.SecretWords;
+import belt.provider.Capability;
+import belt.provider.CreateRequest;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.Price;
@@ -20,70 +30,244 @@ import belt.provider.SizeOffer;
 import belt.provider.selftest.SelfTest;
 import belt.provider.selftest.Step;
 import belt.provision.ssh.key.SshKeyPair;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /// `belt provider check PROVIDER --self-test`.
 record SelfTestRun(Call call, ProviderType type, ProviderContext context, Options wanted) {
     private static final String ANY_SIZE = "512mb";
+    private static final String CLUSTER_SIZE = "1gb";
 
     /// What the machines are like.
     record Options(
+            Optional<String> account,
             Optional<String> size,
             String otherSize,
             String region,
             String image,
             Duration timeout) {}
 
-    int run() throws InterruptedException {
-        String size = wanted.size().isPresent() ? wanted.size().get() : cheapest();
-        String what = "two machines of size " + size + " at provider " + type.name();
-        return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", what))
+    @FunctionalInterface
+    private interface Checks {
+        void run(Consumer<Step.Finding> findings) throws InterruptedException;
+    }
+
+    int testContract() throws InterruptedException {
+        MachineSpec spec = spec(wanted.size().isPresent() ? wanted.size().get() : cheapest());
+        Cost cost;
+        try {
+            cost = cost(spec);
+        } catch (BeltException _) {
+            cost = new Cost(null); // the contract reports why the provider cannot plan
+        }
+        return execution(
+                        spec,
+                        cost,
+                        type.options().stream().anyMatch(ProviderOption::secret),
+                        List.of())
                 .exit(() -> {
-                    String question = "Make " + what + ", and remove them again?";
-                    if (type.options().stream().anyMatch(ProviderOption::secret)) {
+                    try (SelfTestDirectory directory =
+                            createDirectory(CheckContext.accountId(type, context))) {
+                        SelfTest test =
+                                new SelfTest(
+                                                type,
+                                                context,
+                                                spec,
+                                                wanted.otherSize(),
+                                                directory.workspace(),
+                                                wanted.timeout())
+                                        .inCluster(directory.name());
+                        return run(test::run, cleanup(directory), _ -> {});
+                    }
+                });
+    }
+
+    int testCluster(CommandRunner runner) throws InterruptedException {
+        if (Nodes.isExternal(type.name())
+                || !(type.can(Capability.RESTART) || type.can(Capability.STOP_START))) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS,
+                            "--full needs a provider that creates and restarts machines, which "
+                                    + type.name()
+                                    + " does not")
+                    .withRemedy("belt provider check " + type.name() + " --self-test");
+        }
+        MachineSpec spec = spec(wanted.size().orElse(CLUSTER_SIZE));
+        Cost cost = cost(spec);
+        return execution(spec, cost, !cost.isNothing(), HostRequirements.of(type).all().packages())
+                .exit(() -> {
+                    String accountId = CheckContext.accountId(type, context);
+                    try (SelfTestDirectory directory = createDirectory(accountId)) {
+                        var report =
+                                new SelfTestReport(
+                                        call.io().path(directory.name() + ".txt"),
+                                        privateValues(accountId),
+                                        call.out());
+                        report.add(
+                                "belt %s on %s %s, Java %s"
+                                        .formatted(
+                                                Build.text(),
+                                                System.getProperty("os.name"),
+                                                System.getProperty("os.arch"),
+                                                Runtime.version()));
+                        report.add(
+                                "provider %s, size '%s', region '%s', image '%s', options %s\n%s"
+                                        .formatted(
+                                                type.name(),
+                                                spec.size(),
+                                                spec.region(),
+                                                spec.image(),
+                                                context.options().keySet(),
+                                                cost.line()));
+                        var test =
+                                new ClusterSelfTest(
+                                        new SelfTestCommands(call, runner, directory, report),
+                                        cleanup(directory),
+                                        spec,
+                                        context.options());
+                        try {
+                            return run(test::run, test.cleanup(), report::add);
+                        } finally {
+                            call.out().say("report: " + report.file());
+                        }
+                    }
+                });
+    }
+
+    private List<String> privateValues(String accountId) {
+        var values =
+                new ArrayList<>(List.of(accountId, call.io().environment().userHome().toString()));
+        context.credentials().secrets().values().forEach(secret -> values.add(secret.reveal()));
+        call.io()
+                .env()
+                .forEach((name, value) -> {
+                    if (SecretWords.isSecret(name)) {
+                        values.add(value);
+                    }
+                });
+        return values;
+    }
+
+    private MachineSpec spec(String size) {
+        return MachineSpec.of(size, SshKeyPair.generate("belt-self-test").publicLine())
+                .withRegion(wanted.region())
+                .withImage(wanted.image());
+    }
+
+    private Cost cost(MachineSpec spec) throws InterruptedException {
+        try (MachineProvider provider = type.open(context)) {
+            return Cost.of(
+                    provider.plan(CreateRequest.of(List.of("selftest-a", "selftest-b"), spec)));
+        }
+    }
+
+    /// @param packages those that the test installs on this host
+    private Execution execution(
+            MachineSpec spec, Cost cost, boolean billed, List<String> packages) {
+        SelfTestDirectory.list(call, type)
+                .forEach(each ->
+                        call.out()
+                                .warn(
+                                        each.name()
+                                                + " has not finished; if it was killed, run: "
+                                                + SelfTestCleanup.command(type)));
+        String what = "two machines of size " + spec.size() + " at provider " + type.name();
+        String terms =
+                cost.line()
+                        + (packages.isEmpty()
+                                ? ""
+                                : "; installs on this host: " + String.join(", ", packages));
+        return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", what))
+                .remarking(terms)
+                .checking(() -> {
+                    call.out().say(what + ", " + terms);
+                    String question = "Make " + what + ", and remove them again? (" + terms + ")";
+                    if (billed) {
                         call.prompt().confirm(question, Risk.COST);
                     } else {
                         call.prompt().confirm(question);
                     }
-                    var spec =
-                            MachineSpec.of(size, SshKeyPair.generate("belt-self-test").publicLine())
-                                    .withRegion(wanted.region())
-                                    .withImage(wanted.image());
-                    Path folder = folder();
-                    try {
-                        var test =
-                                new SelfTest(
-                                        type,
-                                        context,
-                                        spec,
-                                        wanted.otherSize(),
-                                        folder,
-                                        wanted.timeout());
-                        boolean rows = call.out().structured();
-                        List<Step.Finding> findings =
-                                test.run(finding -> {
-                                    if (!rows) {
-                                        call.out().line(line(finding));
-                                    }
-                                });
-                        if (rows) {
-                            call.out().list(view(), findings);
-                        }
-                        return verdict(findings);
-                    } finally {
-                        remove(folder);
-                    }
                 });
+    }
+
+    private SelfTestDirectory createDirectory(String accountId) {
+        var options = new HashMap<>(context.options());
+        wanted.account().ifPresent(name -> options.put(ClusterProviders.ACCOUNT, name));
+        return SelfTestDirectory.create(
+                call, new ClusterConfig(type.name(), options), accountId, context.credentials());
+    }
+
+    private SelfTestCleanup cleanup(SelfTestDirectory directory) {
+        return new SelfTestCleanup(type, context, directory, wanted.timeout());
+    }
+
+    /// Runs the checks, and cleans up however they end.
+    private int run(Checks checks, SelfTestCleanup cleanup, Consumer<String> log)
+            throws InterruptedException {
+        var findings = new ArrayList<Step.Finding>();
+        Consumer<Step.Finding> onFinding =
+                finding -> {
+                    if (!findings.contains(
+                            finding)) { // the contract ends with a cleanup of its own
+                        findings.add(finding);
+                        log.accept(line(finding));
+                        if (!call.out().structured()) {
+                            call.out().line(line(finding));
+                        }
+                    }
+                };
+        String command = SelfTestCleanup.command(type);
+        call.out()
+                .say(
+                        "testing in cluster "
+                                + cleanup.directory().name()
+                                + "; if this process is killed, run: "
+                                + command);
+        try (Interrupts.Scope scope = call.interrupts().during(command)) {
+            try {
+                scope.interruptible(true);
+                checks.run(onFinding);
+            } finally {
+                scope.interruptible(false);
+                Thread.interrupted(); // Ctrl-C ends the checks, but not the cleanup
+                onFinding.accept(cleanUp(cleanup));
+            }
+        }
+        if (call.out().structured()) {
+            call.out().list(view(), findings);
+        }
+        return verdict(findings);
+    }
+
+    private Step.Finding cleanUp(SelfTestCleanup cleanup) throws InterruptedException {
+        call.out().say("cleaning up");
+        var step =
+                new Step(
+                        "leaves nothing behind",
+                        () -> {
+                            cleanup.run();
+                            return new Step.Verdict.Kept();
+                        });
+        Step.Verdict verdict = step.run();
+        if (verdict instanceof Step.Verdict.Kept) {
+            call.interrupts().nothingBegun();
+        } else {
+            call.out()
+                    .warn(
+                            "machines of "
+                                    + cleanup.directory().name()
+                                    + " may still exist and cost money; run: "
+                                    + SelfTestCleanup.command(type));
+        }
+        return new Step.Finding(step.promise(), verdict);
     }
 
     private int verdict(List<Step.Finding> findings) {
@@ -152,26 +336,5 @@ record SelfTestRun(Call call, ProviderType type, ProviderContext context, Option
     private static BigDecimal perHour(SizeOffer offer) {
         Price price = offer.price();
         return price == null ? BigDecimal.valueOf(Long.MAX_VALUE) : price.perHour();
-    }
-
-    /// A valid public key without a private key: the machines need no login.
-    private static Path folder() {
-        try {
-            return Files.createTempDirectory("belt-self-test-");
-        } catch (IOException e) {
-            throw new BeltException.OperationFailed(
-                    StateProblem.FILES, "no temporary folder can be made", e);
-        }
-    }
-
-    private static void remove(Path folder) {
-        try (Stream<Path> left = Files.walk(folder)) {
-            for (Path path : left.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        } catch (IOException e) {
-            throw new BeltException.OperationFailed(
-                    StateProblem.FILES, folder + " cannot be removed", e);
-        }
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Removes secrets from what leaves the operator's machine. Rather too much than too little: the values of all environment
 /// variables go.
-final class Redaction {
+public final class Redaction {
     private static final String HIDDEN = "[REDACTED]";
 
     /// What stands before a secret is the first group, and stays.
@@ -35,7 +35,7 @@ final class Redaction {
     private Redaction() {}
 
     /// A log or another text.
-    static String text(String text) {
+    public static String text(String text) {
         String clean = text;
         for (Pattern secret : SECRETS) {
             clean = secret.matcher(clean).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));

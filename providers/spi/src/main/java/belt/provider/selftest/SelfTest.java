@@ -1,6 +1,5 @@
 package belt.provider.selftest;
 
-import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.provider.Machine;
 import belt.provider.MachineSpec;
@@ -57,6 +56,12 @@ public record SelfTest(
                 _ -> {});
     }
 
+    /// The same in a cluster whose name the caller has recorded.
+    public SelfTest inCluster(String name) {
+        return new SelfTest(
+                type, context, spec, otherSize, folder, patience, name, names, labels, hang);
+    }
+
     private static List<String> names(String middle) {
         return List.of("a", "b", "c").stream()
                 .map(end -> "selftest-" + middle + "-" + end)
@@ -95,21 +100,8 @@ public record SelfTest(
 
     private static Step.Finding look(Step step, Consumer<Step.Finding> onFinding)
             throws InterruptedException {
-        var finding = new Step.Finding(step.promise(), verdict(step));
+        var finding = new Step.Finding(step.promise(), step.run());
         onFinding.accept(finding);
         return finding;
-    }
-
-    private static Step.Verdict verdict(Step step) throws InterruptedException {
-        try {
-            return step.work().look();
-        } catch (BeltException e) {
-            return new Step.Verdict.Broken(
-                    e.getMessage()
-                            + " ["
-                            + e.code().id()
-                            + "]"
-                            + e.detail().map(line -> "; " + line).orElse(""));
-        }
     }
 }

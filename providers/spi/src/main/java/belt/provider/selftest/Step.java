@@ -1,5 +1,7 @@
 package belt.provider.selftest;
 
+import belt.core.BeltException;
+
 /// One requirement, and the check of it.
 ///
 /// @param promise the correct behaviour: `lists what it made`
@@ -29,4 +31,18 @@ public record Step(String promise, Work work) {
 
     /// A step's requirement with its result.
     public record Finding(String promise, Verdict verdict) {}
+
+    /// Runs the check, and turns its failure into a verdict.
+    public Verdict run() throws InterruptedException {
+        try {
+            return work.look();
+        } catch (BeltException e) {
+            return new Verdict.Broken(
+                    e.getMessage()
+                            + " ["
+                            + e.code().id()
+                            + "]"
+                            + e.detail().map(line -> "; " + line).orElse(""));
+        }
+    }
 }
