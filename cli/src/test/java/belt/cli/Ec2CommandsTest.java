@@ -299,4 +299,29 @@ class Ec2CommandsTest {
                 .containsPattern("aws/us-east-1\\s+172\\.31\\.")
                 .containsPattern("aws/eu-west-1\\s+172\\.31\\.");
     }
+
+    @Test
+    void upRefusesABudgetWithoutAPriceAndTellsTheProviderWhoManages() throws IOException {
+        String file =
+                """
+                cluster: demo
+                provider: aws
+                machines:
+                  - {name: "m[1:3]", role: manager, region: eu-central-1, options: {zone: a}}
+                  - {name: "w[1:5]", min: 1, region: eu-central-1, options: {%s}}
+                autoscale: {budget: 50/month}
+                """;
+        Files.writeString(folder.resolve("belt.yaml"), file.formatted(""));
+        run.belt(0, "up", "--plan");
+        assertThat(ec2.calls()).doesNotContainKey("RunInstances");
+        run.belt(2, "up", "-y");
+        assertThat(run.err)
+                .contains("the price of w[1:5] is unknown", "budget: none", "option prices");
+
+        Files.writeString(
+                folder.resolve("belt.yaml"), file.formatted("prices: eu-central-1 t3.micro 0.012"));
+        run.run("up");
+        assertThat(ec2.liveInstances("eu-central-1")).isEmpty();
+        assertThat(run.err).contains("3 of 3 managers share zone eu-central-1a");
+    }
 }

@@ -208,6 +208,20 @@ class GroupsTest {
     }
 
     @Test
+    void keepsADeadMachineUntilItsReplacementHasJoined() {
+        cluster.storePool(1, 1);
+        join("pool1");
+        guests.joining(false);
+        cluster.hosts().nodes().node("pool1").powerOff();
+        running.start();
+
+        awaitLater("given up after 3 attempts");
+
+        awaitWhy("pool", "pool1 is dead, and stays until a replacement can be bought");
+        assertThat(guests.names()).containsExactly("pool1");
+    }
+
+    @Test
     void paysForOneMachineAtATimeWhileTheyDoNotJoinAndThenGivesUp() {
         cluster.storePool(3, 3);
         guests.joining(false);
@@ -279,11 +293,11 @@ class GroupsTest {
         cluster.hosts().nodes().node("pool2").powerOff();
         awaitLater("removes pool2: dead");
         cluster.await("a fourth boot", () -> guests.boots().size() == 4);
-        awaitLabelled("pool2");
+        awaitPool("pool1", "pool3", "pool4");
 
         cluster.api().nodes().remove("pool3", true);
         awaitLater("pool3 is dead, and stays: it is no longer a node");
-        awaitLabelled("pool4");
+        awaitLabelled("pool2");
         assertThat(guests.names()).containsExactly("pool1", "pool2", "pool3", "pool4");
     }
 

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The part of `belt up` for groups that heal and scale.
-public record GroupsPart(MachineListing listing, Apis apis, Controllers controllers) {
+public record GroupsPart(
+        MachineListing listing, Apis apis, BudgetCheck budget, Controllers controllers) {
 
     /// Looks up the credentials that a controller needs.
     @FunctionalInterface
@@ -41,6 +42,11 @@ public record GroupsPart(MachineListing listing, Apis apis, Controllers controll
                 now.nodes().isEmpty()
                         ? Optional.empty()
                         : Optional.of(StoredGroups.of(apis.manager().client()));
+        if (!rules.groups().isEmpty() && !UpPlanner.isOutOfSight(file, now)) {
+            budget.require(
+                    rules,
+                    cluster.map(StoredGroups::policy).map(GroupRules::of).orElse(GroupRules.NONE));
+        }
         var steps = new ArrayList<>(stored(rules, cluster));
         if (rules.service()) {
             var service = controllers.of(rules);

@@ -41,7 +41,8 @@ public record MachineChanges(
                 group.region(),
                 group.image(),
                 group.machineLabels(),
-                group.options());
+                group.options(),
+                group.spread());
     }
 
     void create(ClusterFile.Machines group, List<String> names) throws InterruptedException {

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Puts groups of a file together that ask their provider for the same machines, so that a hundred entries cost no more than
 /// one pattern.
@@ -31,7 +33,15 @@ final class MachineGroups {
         for (ClusterFile.Machines group : groups) {
             merged.computeIfAbsent(order(group), _ -> new ArrayList<>()).add(group);
         }
-        return merged.values().stream().map(MachineGroups::one).toList();
+        Set<String> managers =
+                groups.stream()
+                        .filter(ClusterFile.Machines::manager)
+                        .flatMap(group -> group.names().stream())
+                        .collect(Collectors.toSet());
+        return merged.values().stream()
+                .map(MachineGroups::one)
+                .map(group -> group.withSpread(managers))
+                .toList();
     }
 
     private static Order order(ClusterFile.Machines group) {

@@ -221,6 +221,10 @@ public final class UpWiring {
         return new GroupsPart(
                 workspace.listing(),
                 access.apis(),
+                new BudgetCheck(
+                        context.cluster().access(),
+                        (provider, request) ->
+                                machines.creator(Progress.NONE).plan(provider, request)),
                 rules ->
                         new ControllerService(
                                 context.cluster(),

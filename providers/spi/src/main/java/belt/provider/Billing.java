@@ -47,6 +47,12 @@ public record Billing(
         return perHour.signum() == 0 ? cost : cost.max(smallest);
     }
 
+    /// How much of the current billing unit is left, and so already paid for.
+    public Duration prepaid(Instant created, Instant now) {
+        return unit.minusMillis(
+                Math.floorMod(Duration.between(created, now).toMillis(), unit.toMillis()));
+    }
+
     private static BigDecimal secondsOf(Duration time) {
         return BigDecimal.valueOf(time.toSeconds());
     }

@@ -48,4 +48,11 @@ class BillingTest {
         assertThat(billing.cost(PRICE, mid, mid.plus(Duration.ofDays(28))))
                 .isEqualByComparingTo("241.92"); // no month reaches the cap
     }
+
+    @Test
+    void theRestOfAStartedHourIsPrepaid() {
+        Instant now = NEW_YEAR.plus(Duration.ofMinutes(75));
+        assertThat(Billing.HOURLY.prepaid(NEW_YEAR, now)).hasMinutes(45);
+        assertThat(Billing.BY_THE_SECOND.prepaid(NEW_YEAR, now)).hasSeconds(1);
+    }
 }

@@ -8,12 +8,15 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.NaturalOrder;
 import belt.core.ShellWords;
 import belt.core.Words;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.creation.Creation;
@@ -44,6 +47,7 @@ import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -318,6 +322,18 @@ final class Create implements Command {
             return machineOrder;
         }
         CreateRequest request = machineOrder.request();
+        if (call.find(join).orElseThrow() == JoinRole.MANAGER) {
+            Apis apis = new AccessWiring(clusterContext).apis();
+            var managers = new HashSet<>(request.names());
+            managers.addAll(
+                    apis.machineNodes(
+                                    apis.manager().client().nodes().list().stream()
+                                            .filter(NodeSummary::manager)
+                                            .toList())
+                            .byName()
+                            .keySet());
+            request = request.withSpread(managers);
+        }
         MachineSpec asked = request.spec();
         if (asked.userData().isEmpty()) {
             asked =
@@ -334,7 +350,7 @@ final class Create implements Command {
                                 call.find(join).orElseThrow());
         return new MachineOrder(
                 machineOrder.provider(),
-                new CreateRequest(request.names(), spec, request.regions()),
+                request.withSpec(spec),
                 machineOrder.options(),
                 machineOrder.command(),
                 machineOrder.finish());

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param seen when the autoscaler last wrote the status
 /// @param doing a description of the current step, by group
 /// @param replaced when dead machines were removed
-/// @param keptDead the names of the dead machines that are kept because of their data
+/// @param keptDead the names of the dead machines that are kept because of their data, or until they are replaced
 public record GroupStatus(
         Instant seen,
         Map<String, String> doing,

@@ -33,13 +33,25 @@ public final class MachineCreator {
     /// @param image empty = default
     /// @param labels node labels
     /// @param options provider options
+    /// @param spread see {@link CreateRequest#spread}
     public record MachineRequest(
             List<String> names,
             String size,
             String region,
             String image,
             Map<String, String> labels,
-            Map<String, String> options) {}
+            Map<String, String> options,
+            Set<String> spread) {
+        public MachineRequest(
+                List<String> names,
+                String size,
+                String region,
+                String image,
+                Map<String, String> labels,
+                Map<String, String> options) {
+            this(names, size, region, image, labels, options, Set.of());
+        }
+    }
 
     private final ClusterState cluster;
     private final ClusterProviders providers;
@@ -149,10 +161,11 @@ public final class MachineCreator {
     public CreateRequest request(String provider, MachineRequest spec) {
         String key = keys.sshPublicKey();
         return CreateRequest.of(
-                spec.names(),
-                MachineSpec.of(spec.size(), key)
-                        .withRegion(spec.region())
-                        .withImage(spec.image())
-                        .withLabels(providers.withCreator(spec.labels(), provider)));
+                        spec.names(),
+                        MachineSpec.of(spec.size(), key)
+                                .withRegion(spec.region())
+                                .withImage(spec.image())
+                                .withLabels(providers.withCreator(spec.labels(), provider)))
+                .withSpread(spec.spread());
     }
 }

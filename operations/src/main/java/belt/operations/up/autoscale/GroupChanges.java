@@ -3,6 +3,7 @@ package belt.operations.up.autoscale;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.model.state.GroupAction;
 import belt.operations.access.api.Apis;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.machine.CreationOperations;
@@ -76,6 +77,14 @@ public final class GroupChanges {
             case REMOVE_IDLE -> removal.removeIdle(step.names());
             case FINISH_REMOVAL -> removal.remove(step.names());
         }
+    }
+
+    /// How many machines of an addition have joined, or of a removal are gone. A failed step may have done a part.
+    int completed(GroupStep step) throws InterruptedException {
+        int nodes = members.nodes(step.names()).size();
+        return step.kind() == GroupAction.ADD
+                ? nodes
+                : step.names().size() - Math.max(nodes, members.machines(step.names()).size());
     }
 
     private void add(Group group, List<String> wanted) throws InterruptedException {

@@ -14,6 +14,7 @@ import belt.operations.workspace.plan.Exclusive;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,12 +121,31 @@ public final class GroupController {
                         () -> changes.resume(interrupted.get()));
                 return true;
             }
-            Optional<GroupStep> step = findNext(look(true));
+            Optional<GroupStep> step = findConfirmed();
             if (step.isPresent()) {
                 take(step.get());
             }
             return step.isPresent();
         });
+    }
+
+    /// The next step, decided with the provider's current offer: a size may have been retired or repriced in the last hour.
+    private Optional<GroupStep> findConfirmed() throws InterruptedException {
+        var confirmed = new HashSet<Group>();
+        Optional<GroupStep> step = findNext(look(true));
+        while (step.isPresent()
+                && dependsOnOffer(step.get())
+                && confirmed.add(step.get().group())
+                && !survey.confirmOffer(step.get().group())) {
+            step = findNext(look(true));
+        }
+        return step;
+    }
+
+    private static boolean dependsOnOffer(GroupStep step) {
+        return step.withFollowUp()
+                .anyMatch(each ->
+                        each.kind() == GroupAction.ADD || each.kind() == GroupAction.REMOVE_IDLE);
     }
 
     /// A group with an open creation that may be continued now.
@@ -143,13 +163,15 @@ public final class GroupController {
         GroupPlan plan =
                 GroupPlan.of(survey.look(apis.manager().client(), rules, board.status(), thorough));
         board.found(plan.held(), survey.futile(), survey.keptDead());
-        board.forgetFailuresBut(plan.steps());
+        board.forgetFailuresBut(plan.steps().stream().flatMap(GroupStep::withFollowUp).toList());
         return plan;
     }
 
     private Optional<GroupStep> findNext(GroupPlan plan) {
         return plan.steps().stream()
-                .filter(step -> !board.blocks(step.group(), step.kind()))
+                .filter(step ->
+                        step.withFollowUp()
+                                .noneMatch(each -> board.blocks(each.group(), each.kind())))
                 .findFirst();
     }
 
@@ -157,15 +179,18 @@ public final class GroupController {
         // after machines that were of no use, one shows whether the next are
         GroupStep step =
                 planned.kind() == GroupAction.ADD && board.hasPaid(planned.group())
-                        ? new GroupStep(
-                                planned.kind(),
-                                planned.group(),
-                                planned.names().subList(0, 1),
-                                planned.reason())
+                        ? planned.limit(1)
                         : planned;
         board.begin(step);
         var changes = changeFactory.apply(survey.vanished());
         attempt(step.group(), step.kind(), changes, () -> changes.run(step));
+        Optional<GroupStep> followUp =
+                step.counterparts().isEmpty()
+                        ? Optional.empty()
+                        : step.limit(changes.completed(step)).findFollowUp();
+        if (followUp.isPresent()) {
+            take(followUp.get());
+        }
     }
 
     private void attempt(Group group, GroupAction kind, GroupChanges changes, Exclusive.Action work)

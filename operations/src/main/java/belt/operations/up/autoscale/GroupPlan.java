@@ -6,9 +6,7 @@ import belt.core.Words;
 import belt.model.state.GroupAction;
 import belt.operations.machines.machine.Cost;
 import belt.operations.up.clusterfile.Group;
-import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.provider.Price;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -40,7 +38,12 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
 
     /// With a line for each guard that holds something back, and for each group that needs nothing.
     public List<PlannedChange> planned() {
-        var lines = new ArrayList<>(steps.stream().map(GroupStep::planned).toList());
+        var lines =
+                new ArrayList<>(
+                        steps.stream()
+                                .flatMap(GroupStep::withFollowUp)
+                                .map(GroupStep::planned)
+                                .toList());
         held.forEach((group, reasons) -> {
             reasons.forEach(reason -> lines.add(PlannedChange.keep("group", group, reason)));
             if (reasons.isEmpty()
@@ -76,13 +79,15 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     names(present.that(each -> each.state() == Member.State.RETIRING)),
                     "");
             if (now.settled()) {
-                removeDead();
-                present.price().ifPresent(this::add);
+                List<Member> dead = replaceable();
+                present.price()
+                        .ifPresentOrElse(price -> addAndReplace(price, dead), () -> keepDead(dead));
                 removeIdle();
             }
         }
 
-        private void removeDead() {
+        /// The dead members that may be removed within the hourly limit.
+        private List<Member> replaceable() {
             present.that(each -> each.state() == Member.State.DEAD && !each.keptFor().isEmpty())
                     .forEach(each ->
                             held.add(
@@ -90,7 +95,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                             + " is dead, and stays: "
                                             + each.keptFor()
                                             + "; belt rm removes it"));
-            List<String> dead = names(present.that(each -> each.mayGo(Member.State.DEAD)));
+            List<Member> dead = present.that(each -> each.mayGo(Member.State.DEAD));
             int allowed =
                     Math.clamp(
                             now.rules().replacements()
@@ -98,98 +103,111 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                     - planned(GroupAction.REMOVE_DEAD),
                             0,
                             dead.size());
-            step(GroupAction.REMOVE_DEAD, dead.subList(0, allowed), "dead");
+
             if (allowed < dead.size()) {
                 held.add(
                         "does not replace "
-                                + NameRanges.of(dead.subList(allowed, dead.size()))
+                                + NameRanges.of(names(dead.subList(allowed, dead.size())))
                                 + " yet: the limit is "
                                 + now.rules().replacements()
                                 + " an hour");
             }
+            return dead.subList(0, allowed);
         }
 
         private int planned(GroupAction kind) {
             return steps.stream()
+                    .flatMap(GroupStep::withFollowUp)
                     .filter(step -> step.kind() == kind)
                     .mapToInt(step -> step.names().size())
                     .sum();
         }
 
-        private void add(Cost one) {
+        /// A dead machine that the group needs is removed only after its replacement has joined.
+        private void addAndReplace(Cost one, List<Member> dead) {
             Group group = present.group();
-            int counted = present.that(Member::counts).size();
-            boolean lacks = group.min() - counted >= present.need().machines();
-            int wanted = Math.max(group.min() - counted, present.need().machines());
-            int belowMax = group.max() - present.that(each -> !each.isDeadWithData()).size();
-            int room =
+            boolean tasksWait = !present.need().services().isEmpty();
+            int counted = present.that(Member::counts).size() - dead.size();
+            int needed = Math.max(present.need().machines(), tasksWait && !dead.isEmpty() ? 1 : 0);
+            int wanted = Math.max(group.min() - counted, needed);
+            int belowMax =
                     Math.max(
                             0,
-                            Math.min(
-                                    belowMax,
-                                    group.machines().names().size() - present.members().size()));
-            if (room == 0 && (wanted > 0 || !present.need().services().isEmpty())) {
-                held.add(
-                        belowMax > 0
-                                ? "adds no machine: all names of its pattern are taken"
-                                : "adds no machine: it has its max of " + group.max());
-            }
-            int count = Math.min(wanted, room);
-            int affordable = affordable(count);
-            if (affordable < count) {
-                held.add(
-                        "adds no further machine: the budget is "
-                                + now.rules().budget()
-                                + (cost(present, 1).price() == null
-                                        ? ", and a provider does not tell its price"
-                                        : ", and one costs " + one.price()));
-            }
-            Set<String> taken = Set.copyOf(names(present.members()));
+                            group.max()
+                                    - present.that(each -> !each.isDeadWithData()).size()
+                                    + dead.size());
+            int count = Math.min(wanted, belowMax);
+            List<Member> replaced = dead.stream().limit(count).toList();
             step(
-                    GroupAction.ADD,
+                    GroupAction.REMOVE_DEAD,
+                    names(dead.subList(replaced.size(), dead.size())),
+                    "dead");
+            if (belowMax == 0 && (wanted > 0 || tasksWait)) {
+                held.add("adds no machine: it has its max of " + group.max());
+            }
+
+            int affordable = affordable(count, replaced, one);
+            Set<String> taken = Set.copyOf(names(present.members()));
+            List<String> free =
                     group.machines().names().stream()
                             .filter(name -> !taken.contains(name))
                             .limit(affordable)
-                            .toList(),
-                    lacks
-                            ? "it has " + counted + " of at least " + group.min()
-                            : "no node has room for "
-                                    + Words.count(present.need().tasks(), "task")
-                                    + " of "
-                                    + String.join(", ", present.need().services()));
+                            .toList();
+            if (affordable > 0
+                    && !replaced.isEmpty()
+                    && present.supply() != Situation.Supply.UNAVAILABLE
+                    && (free.isEmpty() || present.supply() == Situation.Supply.AT_QUOTA)) {
+                // The replacement needs the name or the quota of the dead machine, so one at a time
+                // goes first.
+                List<String> first = List.of(replaced.getFirst().name());
+                steps.add(new GroupStep(GroupAction.REMOVE_DEAD, group, first, "dead", first));
+                return;
+            }
+            if (!free.isEmpty()) {
+                String reason =
+                        group.min() - counted >= needed
+                                ? "it has " + counted + " of at least " + group.min()
+                                : "no node has room for "
+                                        + Words.count(present.need().tasks(), "task")
+                                        + " of "
+                                        + String.join(", ", present.need().services());
+                steps.add(
+                        new GroupStep(GroupAction.ADD, group, free, reason, names(replaced))
+                                .limit(free.size()));
+            } else if (replaced.isEmpty()
+                    && belowMax > 0
+                    && (wanted > 0 || tasksWait)
+                    && taken.size() == group.machines().names().size()) {
+                held.add("adds no machine: all names of its pattern are taken");
+            }
+            if (free.isEmpty() || present.supply() == Situation.Supply.UNAVAILABLE) {
+                keepDead(replaced);
+            }
         }
 
-        private int affordable(int wanted) {
-            String budget = now.rules().budget();
+        private void keepDead(List<Member> dead) {
+            if (!dead.isEmpty()) {
+                held.add(
+                        NameRanges.of(names(dead))
+                                + " is dead, and stays until a replacement can be bought; belt rm removes it");
+            }
+        }
+
+        private int affordable(int wanted, List<Member> replaced, Cost one) {
+            var budget = new GroupBudget(now, present, steps);
             int count = wanted;
-            while (count > 0
-                    && !budget.equals(GroupRules.NO_BUDGET)
-                    && !cost(present, count).isWithin(budget)) {
+            while (count > 0 && !budget.allows(count, replaced)) {
                 count--;
             }
-            return count;
-        }
-
-        /// Of all groups, with the machines that are planned and more of one group.
-        private Cost cost(Situation.OfGroup growing, int more) {
-            Cost sum = Cost.NONE;
-            for (Situation.OfGroup each : now.groups()) {
-                String pattern = each.group().pattern();
-                int count =
-                        each.members().size()
-                                + (pattern.equals(growing.group().pattern()) ? more : 0)
-                                + steps.stream()
-                                        .filter(step ->
-                                                step.kind() == GroupAction.ADD
-                                                        && step.group().pattern().equals(pattern))
-                                        .mapToInt(step -> step.names().size())
-                                        .sum();
-                Price price = each.price().map(Cost::price).orElse(null);
-                if (count > 0) {
-                    sum = sum.plus(new Cost(price == null ? null : price.times(count)));
-                }
+            if (count < wanted) {
+                held.add(
+                        "adds no further machine: the budget is "
+                                + now.rules().budget()
+                                + (budget.lacksPrice()
+                                        ? ", and a provider does not tell its price; set the price, or write budget: none"
+                                        : ", and one costs " + one.price()));
             }
-            return sum;
+            return count;
         }
 
         private void removeIdle() {
@@ -213,11 +231,23 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                                 + " is not needed, and stays: "
                                                 + each.getKey()
                                                 + "; move or delete the data, or remove the machine with belt rm"));
-                step(
-                        GroupAction.REMOVE_IDLE,
+                List<String> idle =
                         names(present.that(each -> each.mayGo(Member.State.IDLE))).stream()
                                 .limit(surplus)
-                                .toList(),
+                                .toList();
+                boolean unavailable = present.supply() == Situation.Supply.UNAVAILABLE;
+                if (!idle.isEmpty()
+                        && (unavailable || new GroupBudget(now, present, steps).lacksPrice())) {
+                    held.add(
+                            NameRanges.of(idle)
+                                    + " is not needed, and stays: it could not be bought again"
+                                    + (unavailable ? "" : " with a budget and an unknown price")
+                                    + "; belt rm removes it");
+                    return;
+                }
+                step(
+                        GroupAction.REMOVE_IDLE,
+                        idle,
                         "not needed for " + Durations.text(now.rules().idle()));
             }
         }

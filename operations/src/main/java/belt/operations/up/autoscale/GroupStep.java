@@ -5,12 +5,53 @@ import belt.model.state.GroupAction;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One thing that the controller does to a group.
 ///
 /// @param names of the machines
 /// @param reason as events show it
-public record GroupStep(GroupAction kind, Group group, List<String> names, String reason) {
+/// @param counterparts the other half of a replacement, which follows under the same lock: the dead machines to remove after
+///     an addition, or the machines to add after a removal
+public record GroupStep(
+        GroupAction kind,
+        Group group,
+        List<String> names,
+        String reason,
+        List<String> counterparts) {
+    GroupStep(GroupAction kind, Group group, List<String> names, String reason) {
+        this(kind, group, names, reason, List.of());
+    }
+
+    /// This step for its first machines only.
+    GroupStep limit(int count) {
+        return new GroupStep(
+                kind,
+                group,
+                names.stream().limit(count).toList(),
+                reason,
+                counterparts.stream().limit(count).toList());
+    }
+
+    Optional<GroupStep> findFollowUp() {
+        if (counterparts.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                kind == GroupAction.ADD
+                        ? new GroupStep(GroupAction.REMOVE_DEAD, group, counterparts, "dead")
+                        : new GroupStep(
+                                GroupAction.ADD,
+                                group,
+                                counterparts,
+                                "replaces " + NameRanges.of(names)));
+    }
+
+    Stream<GroupStep> withFollowUp() {
+        return Stream.concat(Stream.of(this), findFollowUp().stream());
+    }
+
     String text() {
         String verb =
                 switch (kind) {

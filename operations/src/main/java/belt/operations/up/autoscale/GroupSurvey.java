@@ -42,6 +42,9 @@ public final class GroupSurvey {
     /// Nodes that fail together are not all noticed at once: the halt has this long to begin.
     private static final Duration SETTLING = Duration.ofSeconds(8);
 
+    /// The end of a billing unit, in which an idle machine is drained and removed.
+    private static final Duration REMOVAL_WINDOW = Duration.ofMinutes(10);
+
     private final ClusterState cluster;
     private final MachineListing listing;
     private final InstantSource clock;
@@ -98,6 +101,11 @@ public final class GroupSurvey {
     /// Makes the next look ask the providers.
     void forgetMachines() {
         listed = Instant.EPOCH;
+    }
+
+    /// Whether the group's machines are still on sale as the last look assumed.
+    boolean confirmOffer(Group group) throws InterruptedException {
+        return offers.confirm(group);
     }
 
     /// @param thorough whether to ask everything anew, before a change
@@ -172,18 +180,28 @@ public final class GroupSurvey {
                             names.stream()
                                     .map(name ->
                                             judge.member(name, nodes.get(name), byName.get(name)))
+                                    .map(member -> billed(group, member, byName.get(member.name())))
                                     .toList(),
                             need,
-                            offer.map(Offers.Offer::price)));
+                            offer.map(Offers.Offer::price),
+                            offers.supply(group)));
         }
         if (seeksSpare) {
             spareSought = now;
             spareSince.keySet().retainAll(spare);
             spare.forEach(id -> spareSince.putIfAbsent(id, now));
         }
+        // Machines that wait for a replacement must not halt the controller that is to buy it.
+        boolean replaces = status.at(now).replaced().size() < rules.replacements();
         keptDead =
                 groups.stream()
-                        .flatMap(each -> each.that(Member::isDeadWithData).stream())
+                        .flatMap(each ->
+                                each
+                                        .that(member ->
+                                                member.isDeadWithData()
+                                                        || (replaces
+                                                                && member.mayGo(Member.State.DEAD)))
+                                        .stream())
                         .map(Member::name)
                         .collect(Collectors.toSet());
         futile.retainAll(waiting);
@@ -196,6 +214,15 @@ public final class GroupSurvey {
                 down.stream().map(mapping::nameOf).toList(),
                 nodes.values().stream().noneMatch(node -> node.state() == NodeState.UNKNOWN),
                 status.at(now).replaced().size());
+    }
+
+    private Member billed(Group group, Member member, @Nullable Machine machine) {
+        return member.withBill(
+                offers.bill(
+                        group,
+                        member,
+                        machine,
+                        machine != null && machines.vanished().contains(machine.id())));
     }
 
     /// Also notes why the others stay.
@@ -376,11 +403,24 @@ public final class GroupSurvey {
             String kept =
                     guard.findReason(node, gone ? null : machine)
                             .orElse(node.ready() ? keptIdle.getOrDefault(node.id(), "") : "");
-            return new Member(
-                    name,
-                    node.id(),
-                    state(node, gone, machine != null && machine.state() == MachineState.STOPPED),
-                    kept);
+            Member.State state =
+                    state(node, gone, machine != null && machine.state() == MachineState.STOPPED);
+            boolean prepaid =
+                    state == Member.State.IDLE
+                            && kept.isEmpty()
+                            && machine != null
+                            && isPrepaid(machine);
+            return new Member(name, node.id(), prepaid ? Member.State.SERVING : state, kept);
+        }
+
+        /// Removing a machine early in a billed hour and buying another would pay for that hour twice, which the budget does not count.
+        private boolean isPrepaid(Machine machine) {
+            Duration left = offers.prepaid(group, machine);
+            // Spare nodes are sought four times per idle period, and the window must not fall
+            // between two searches.
+            return !rules.budget().equals(GroupRules.NO_BUDGET)
+                    && left.compareTo(REMOVAL_WINDOW) > 0
+                    && left.compareTo(rules.idle().dividedBy(2)) > 0;
         }
 
         private Member.State state(NodeSummary node, boolean gone, boolean stopped) {

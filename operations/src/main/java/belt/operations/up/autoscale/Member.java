@@ -1,10 +1,29 @@
 package belt.operations.up.autoscale;
 
+import belt.operations.machines.machine.Cost;
+import java.util.Optional;
+
 /// A machine or node with one of a group's names.
 ///
 /// @param nodeId empty if it is no node
 /// @param keptFor why it is never removed; empty if it may be
-record Member(String name, String nodeId, State state, String keptFor) {
+record Member(String name, String nodeId, State state, String keptFor, Bill bill) {
+    /// What a member costs.
+    ///
+    /// @param sameSize whether it has the size that the group would buy now
+    /// @param cost empty if it costs as much as a new machine
+    record Bill(boolean sameSize, Optional<Cost> cost) {
+        static final Bill AS_NEW = new Bill(true, Optional.empty());
+    }
+
+    Member(String name, String nodeId, State state, String keptFor) {
+        this(name, nodeId, state, keptFor, Bill.AS_NEW);
+    }
+
+    Member withBill(Bill other) {
+        return new Member(name, nodeId, state, keptFor, other);
+    }
+
     static final String MANAGER = "it is a manager";
 
     enum State {

@@ -21,9 +21,22 @@ record Situation(
         List<String> down,
         boolean settled,
         int replaced) {
+    /// Whether the provider would sell a group another machine, as far as is known without buying one.
+    enum Supply {
+        AVAILABLE,
+        /// The last order exceeded the account's quota, which a removal frees.
+        AT_QUOTA,
+        UNAVAILABLE
+    }
+
     /// @param need what waiting tasks would use
     /// @param price of one machine; empty until its provider has answered
-    record OfGroup(Group group, List<Member> members, Room.Need need, Optional<Cost> price) {
+    record OfGroup(
+            Group group,
+            List<Member> members,
+            Room.Need need,
+            Optional<Cost> price,
+            Supply supply) {
         List<Member> that(Predicate<Member> which) {
             return members.stream().filter(which).toList();
         }

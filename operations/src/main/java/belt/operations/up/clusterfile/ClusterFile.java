@@ -106,6 +106,7 @@ public record ClusterFile(
     /// @param labels node labels
     /// @param options more options of the provider
     /// @param where the place in the file, for messages
+    /// @param spread the names of all managers of the file, in a group that is about to be ordered
     public record Machines(
             List<String> names,
             boolean manager,
@@ -119,11 +120,31 @@ public record ClusterFile(
             boolean engine,
             Map<String, String> labels,
             Map<String, String> options,
-            String where) {
+            String where,
+            Set<String> spread) {
         public Machines {
             names = List.copyOf(names);
             labels = Map.copyOf(labels);
             options = Map.copyOf(options);
+        }
+
+        public Machines(
+                List<String> names,
+                boolean manager,
+                boolean roleGiven,
+                String provider,
+                String size,
+                boolean sizeGiven,
+                String region,
+                String image,
+                Optional<SystemRelease> system,
+                boolean engine,
+                Map<String, String> labels,
+                Map<String, String> options,
+                String where) {
+            this(
+                    names, manager, roleGiven, provider, size, sizeGiven, region, image, system,
+                    engine, labels, options, where, Set.of());
         }
 
         /// The labels that their provider keeps.
@@ -134,6 +155,24 @@ public record ClusterFile(
             }
             system.ifPresent(release -> kept.put(MachineLabels.SYSTEM, release.text()));
             return kept;
+        }
+
+        public Machines withSpread(Set<String> managers) {
+            return new Machines(
+                    names,
+                    manager,
+                    roleGiven,
+                    provider,
+                    size,
+                    sizeGiven,
+                    region,
+                    image,
+                    system,
+                    engine,
+                    labels,
+                    options,
+                    where,
+                    Set.copyOf(managers));
         }
 
         /// As many machines as these names, of the same kind.
@@ -151,7 +190,8 @@ public record ClusterFile(
                     engine,
                     labels,
                     theirOptions,
-                    where);
+                    where,
+                    spread);
         }
     }
 

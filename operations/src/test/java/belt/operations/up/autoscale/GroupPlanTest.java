@@ -52,7 +52,8 @@ class GroupPlanTest {
                                         rules.groups().getFirst(),
                                         List.of(members),
                                         wanted,
-                                        Optional.of(Cost.NONE))),
+                                        Optional.of(Cost.NONE),
+                                        Situation.Supply.AVAILABLE)),
                         20,
                         List.of(),
                         true,
@@ -60,7 +61,7 @@ class GroupPlanTest {
     }
 
     private static List<String> steps(GroupPlan plan) {
-        return plan.steps().stream().map(GroupStep::text).toList();
+        return plan.steps().stream().flatMap(GroupStep::withFollowUp).map(GroupStep::text).toList();
     }
 
     @Test
@@ -75,7 +76,8 @@ class GroupPlanTest {
     void aDeadMachineKeepsItsPlaceUntilItIsRemoved() {
         GroupPlan plan = plan(2, 0, member(1, DEAD), member(2, DEAD));
 
-        assertThat(steps(plan)).containsExactly("removes w1: dead");
+        assertThat(steps(plan))
+                .containsExactly("adds w3: it has 1 of at least 2", "removes w1: dead");
         assertThat(plan.held().get("w[1:9]"))
                 .containsExactly("does not replace w2 yet: the limit is 1 an hour");
     }
@@ -118,16 +120,28 @@ class GroupPlanTest {
                     .as(what)
                     .isLessThanOrEqualTo(Math.max(0, now.rules().replacements() - now.replaced()));
             int present = now.groups().stream().mapToInt(each -> each.members().size()).sum();
-            int added = names(steps, GroupAction.ADD).size();
+            int added =
+                    names(steps, GroupAction.ADD).size()
+                            - steps.stream().mapToInt(step -> step.counterparts().size()).sum();
             assertThat(added == 0 || (present + added) * 6 <= 60).as(what).isTrue();
             for (Situation.OfGroup each : now.groups()) {
                 List<GroupStep> own =
                         steps.stream().filter(step -> step.group().equals(each.group())).toList();
                 List<String> more = names(own, GroupAction.ADD);
+                List<String> dead = names(own, GroupAction.REMOVE_DEAD);
+                int counted = each.that(Member::counts).size();
+                assertThat(counted + more.size() - dead.size())
+                        .as(what)
+                        .isGreaterThanOrEqualTo(
+                                Math.min(
+                                        counted,
+                                        each.members().size() > each.group().max()
+                                                ? 0
+                                                : each.group().min()));
                 List<String> idle = names(own, GroupAction.REMOVE_IDLE);
                 assertThat(
                                 more.isEmpty()
-                                        || each.members().size() + more.size()
+                                        || each.members().size() + more.size() - dead.size()
                                                 <= each.group().max())
                         .as(what)
                         .isTrue();
@@ -139,7 +153,9 @@ class GroupPlanTest {
                         .as(what)
                         .isTrue();
                 for (Member member : each.members()) {
-                    assertThat(more).as(what).doesNotContain(member.name());
+                    assertThat(more.contains(member.name()) && !dead.contains(member.name()))
+                            .as(what)
+                            .isFalse();
                     assertThat(idle.contains(member.name()) && !member.mayGo(IDLE))
                             .as(what)
                             .isFalse();
@@ -155,6 +171,7 @@ class GroupPlanTest {
 
     private static List<String> names(List<GroupStep> steps, GroupAction kind) {
         return steps.stream()
+                .flatMap(GroupStep::withFollowUp)
                 .filter(step -> step.kind() == kind)
                 .flatMap(step -> step.names().stream())
                 .toList();
@@ -190,7 +207,8 @@ class GroupPlanTest {
                             group,
                             members,
                             need == 0 ? Room.Need.NONE : new Room.Need(need, need, List.of("web")),
-                            Optional.of(SIX_A_MONTH)));
+                            Optional.of(SIX_A_MONTH),
+                            List.of(Situation.Supply.values()).get(random.nextInt(3))));
         }
         List<String> down =
                 groups.stream()
@@ -217,5 +235,77 @@ class GroupPlanTest {
                         member(3, SERVING),
                         new Member("w4", "id", DEAD, "it holds volume data"));
         assertThat(steps(plan)).containsExactly("adds w5: it has 3 of at least 4");
+    }
+
+    /// A group of three names that needs two machines, with a budget of 10 dollars a month.
+    private static List<String> onBudget(Cost price, Situation.Supply supply, Member... members) {
+        GroupRules rules = rules("{name: 'w[1:3]', min: 2}", "budget: 10/month");
+        var group =
+                new Situation.OfGroup(
+                        rules.groups().getFirst(),
+                        List.of(members),
+                        Room.Need.NONE,
+                        Optional.of(price),
+                        supply);
+        return steps(GroupPlan.of(new Situation(rules, List.of(group), 20, List.of(), true, 0)));
+    }
+
+    private static Member ofOtherSize(Member member, String hourly) {
+        return member.withBill(
+                new Member.Bill(
+                        false, Optional.of(new Cost(Price.hourly(new BigDecimal(hourly))))));
+    }
+
+    @Test
+    void aGroupOverItsBudgetOrWithoutAPriceKeepsItsSize() {
+        for (Cost price : List.of(SIX_A_MONTH, new Cost(null))) {
+            assertThat(
+                            onBudget(
+                                    price,
+                                    Situation.Supply.AVAILABLE,
+                                    member(1, DEAD),
+                                    member(2, SERVING)))
+                    .containsExactly("adds w3: it has 1 of at least 2", "removes w1: dead");
+            assertThat(onBudget(price, Situation.Supply.AVAILABLE, member(2, SERVING))).isEmpty();
+        }
+    }
+
+    @Test
+    void aDeadMachineStaysIfItsSuccessorWouldExceedTheBudget() {
+        assertThat(
+                        onBudget(
+                                SIX_A_MONTH,
+                                Situation.Supply.AVAILABLE,
+                                ofOtherSize(member(1, DEAD), "0.005"),
+                                member(2, SERVING)))
+                .isEmpty();
+    }
+
+    @Test
+    void theBudgetCountsWhatEachMemberCosts() {
+        assertThat(
+                        onBudget(
+                                SIX_A_MONTH,
+                                Situation.Supply.AVAILABLE,
+                                ofOtherSize(member(1, SERVING), "0.005")))
+                .containsExactly("adds w2: it has 1 of at least 2");
+    }
+
+    @Test
+    void withoutAFreeNameOrQuotaOneDeadMachineGoesFirstIfItsSizeIsOnSale() {
+        Member[] full = {member(1, DEAD), member(2, DEAD), member(3, SET_ASIDE)};
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.AVAILABLE, full))
+                .containsExactly("removes w1: dead", "adds w1: replaces w1");
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.AT_QUOTA, full[0], full[1]))
+                .containsExactly("removes w1: dead", "adds w1: replaces w1");
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.UNAVAILABLE, full)).isEmpty();
+    }
+
+    @Test
+    void anIdleMachineStaysIfItCouldNotBeBoughtAgain() {
+        Member[] members = {member(1, SERVING), member(2, SERVING), member(3, IDLE)};
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.UNAVAILABLE, members)).isEmpty();
+        assertThat(onBudget(new Cost(null), Situation.Supply.AVAILABLE, members)).isEmpty();
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.AVAILABLE, members)).hasSize(1);
     }
 }

@@ -76,7 +76,7 @@ final class AwsOptions {
                     of(ProviderOptions.USER_DATA, "file with cloud-init").env("AWS_USERDATA"),
                     ProviderOption.of(
                                     "prices",
-                                    "file with prices: REGION TYPE DOLLARS-AN-HOUR a line")
+                                    "prices as REGION TYPE DOLLARS-AN-HOUR: separated by commas, or a file with one a line")
                             .env("BELT_AWS_PRICES"),
                     ProviderOption.of(
                                     "metadata-endpoint",

@@ -52,6 +52,7 @@ final class AwsProvider implements MachineProvider {
     private final SecurityGroups groups;
     private final Power power;
     private final Planner planner;
+    private final Launcher launcher;
 
     AwsProvider(
             ProviderType type,
@@ -74,7 +75,8 @@ final class AwsProvider implements MachineProvider {
         this.instances = new Instances(context, settings, types, sites);
         this.groups = new SecurityGroups(context, settings);
         this.power = new Power(context, regions, instances);
-        this.planner = new Planner(context, settings, regions, types);
+        this.planner = new Planner(context, settings, regions, types, instances);
+        this.launcher = new Launcher(context.cluster(), settings, instances, types);
     }
 
     /// The secret that identifies the account whose calls are counted together.
@@ -183,15 +185,7 @@ final class AwsProvider implements MachineProvider {
         Ec2Region region = regions.of(batch.spec().region());
         used.add(region.name());
         sites.learn(region); // afterwards a failure would hide that the machines exist
-        List<Instance> launched =
-                region.callOnceKnown(
-                                "RunInstances",
-                                batch.names().size(),
-                                ec2 ->
-                                        ec2.runInstances(
-                                                Launch.of(context.cluster(), batch, settings)
-                                                        .build()))
-                        .instances();
+        List<Instance> launched = launcher.launch(region, batch);
         List<Machine> told = instances.machines(region, launched);
         told.forEach(onState);
         return Answers.ofCreate(batch, told, "EC2");

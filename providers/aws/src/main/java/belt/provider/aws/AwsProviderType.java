@@ -25,7 +25,7 @@ public final class AwsProviderType implements ProviderType {
 
     @Override
     public Set<Capability> capabilities() {
-        return EnumSet.complementOf(EnumSet.of(Capability.RESIZE_RUNNING));
+        return EnumSet.complementOf(EnumSet.of(Capability.RESIZE_RUNNING, Capability.INSTANT_LIST));
     }
 
     @Override

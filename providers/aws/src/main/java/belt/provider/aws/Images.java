@@ -5,6 +5,8 @@ import belt.core.Nearest;
 import belt.provider.ImageOffer;
 import belt.provider.ProviderProblem;
 import belt.provider.aws.api.Ec2Region;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +40,13 @@ final class Images {
                             "ubuntu",
                             "Ubuntu 24.04 LTS"),
                     new Release(
+                            "ubuntu-26.04",
+                            CANONICAL,
+                            "ubuntu/images/hvm-ssd-gp3/ubuntu-resolute-26.04-%s-server-*",
+                            "amd64",
+                            "ubuntu",
+                            "Ubuntu 26.04 LTS"),
+                    new Release(
                             "ubuntu-22.04",
                             CANONICAL,
                             "ubuntu/images/hvm-ssd/ubuntu-jammy-22.04-%s-server-*",
@@ -63,7 +72,8 @@ final class Images {
     /// @param name its word, or its id if requested by id
     /// @param user its login account
     /// @param device its root device
-    record Found(String id, String name, String user, String device) {}
+    /// @param deprecated whether its publisher has deprecated it; it can still be launched
+    record Found(String id, String name, String user, String device, boolean deprecated) {}
 
     private Images() {}
 
@@ -89,6 +99,7 @@ final class Images {
                         ec2 ->
                                 ec2.describeImages(each ->
                                         each.owners(owner(system, region.name()))
+                                                .includeDeprecated(true)
                                                 .filters(
                                                         filter("name", pattern),
                                                         filter("architecture", architecture),
@@ -110,7 +121,12 @@ final class Images {
                                                 + " for "
                                                 + architecture)
                                 .withDetail("looked for " + pattern));
-        return new Found(image.imageId(), system.word(), system.user(), image.rootDeviceName());
+        return new Found(
+                image.imageId(),
+                system.word(),
+                system.user(),
+                image.rootDeviceName(),
+                isDeprecated(region, image));
     }
 
     private static Found byId(Ec2Region region, String id, String architecture)
@@ -138,7 +154,7 @@ final class Images {
                     .withDetail("the size is for " + architecture);
         }
         String name = String.valueOf(image.name());
-        return new Found(id, id, user(name), image.rootDeviceName());
+        return new Found(id, id, user(name), image.rootDeviceName(), isDeprecated(region, image));
     }
 
     private static BeltException unknown(String id, String region) {
@@ -196,5 +212,15 @@ final class Images {
 
     static Filter filter(String name, String... values) {
         return Filter.builder().name(name).values(values).build();
+    }
+
+    private static boolean isDeprecated(Ec2Region region, Image image) {
+        try {
+            return image.deprecationTime() != null
+                    && Instant.parse(image.deprecationTime())
+                            .isBefore(region.requestThrottle().now());
+        } catch (DateTimeParseException _) {
+            return false;
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.model.DescribeInstancesResponse;
 import software.amazon.awssdk.services.ec2.model.Filter;
@@ -60,6 +61,28 @@ final class Instances {
         var found = new LinkedHashMap<String, Instance>();
         describe(region, all, page -> page.forEach(each -> found.put(each.instanceId(), each)));
         return found;
+    }
+
+    /// The instances of a batch, including recently terminated ones.
+    List<Instance> ofBatch(Ec2Region region, String batch) throws InterruptedException {
+        var found = new ArrayList<Instance>();
+        describe(region, List.of(Images.filter("tag:" + Tags.BATCH, batch)), found::addAll);
+        return found;
+    }
+
+    /// The zone of each of these machines that exists in the region.
+    List<String> zonesOf(Ec2Region region, Set<String> machines) throws InterruptedException {
+        var names = new HashMap<String, List<String>>();
+        return found(region, Images.filter("tag:" + Tags.CLUSTER, context.cluster()))
+                .values()
+                .stream()
+                .filter(each ->
+                        each.placement() != null
+                                && machines.contains(
+                                        BatchNames.nameOf(
+                                                Tags.read(each.tags()), place(each), names)))
+                .map(each -> each.placement().availabilityZone())
+                .toList();
     }
 
     /// Instances by their ids, whatever their state; unknown ids are left out. Id → instance.
@@ -156,8 +179,7 @@ final class Instances {
                         spot
                                 ? null
                                 : settings.prices()
-                                        .onDemand(region.name(), size)
-                                        .map(each -> each.perHour())
+                                        .current(region.name(), size, state, tags)
                                         .orElse(null))
                 .build();
     }

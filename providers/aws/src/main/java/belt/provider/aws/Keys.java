@@ -3,6 +3,7 @@ package belt.provider.aws;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provider.aws.api.AwsProblem;
+import belt.provider.aws.api.Ec2Failures;
 import belt.provider.aws.api.Ec2Region;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -66,7 +67,7 @@ record Keys(String cluster, AwsSettings settings) {
                                                             Map.of(Tags.CLUSTER, cluster)))));
         } catch (BeltException.InvalidInput e) {
             // another process imported it first, or the reply was lost
-            if (find(region, "key-name", name).isEmpty()) {
+            if (!Ec2Failures.isDuplicate(e) && find(region, "key-name", name).isEmpty()) {
                 throw e;
             }
         }

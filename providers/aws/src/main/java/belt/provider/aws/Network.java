@@ -5,6 +5,7 @@ import belt.provider.aws.api.AwsProblem;
 import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +28,15 @@ final class Network {
     private static final int POLLS = 15;
 
     private final AwsSettings settings;
-    private final String type;
+    private final Offerings offered;
 
-    /// @param type the instance type, which not every zone offers
-    Network(AwsSettings settings, String type) {
+    /// @param offered the zones that have the instance type
+    Network(AwsSettings settings, Offerings offered) {
         this.settings = settings;
-        this.type = type;
+        this.offered = offered;
     }
 
-    /// The places to use in turn; none if the default VPC is not created yet ({@link #make}).
+    /// The places that may be used, one per zone; none if the default VPC is not created yet ({@link #make}).
     ///
     /// @throws BeltException.InvalidInput if the VPC, a subnet or a zone does not exist there, or lacks the type
     List<Place> places(Ec2Region region) throws InterruptedException {
@@ -76,7 +77,7 @@ final class Network {
     }
 
     private List<Place> inVpc(Ec2Region region, String vpc) throws InterruptedException {
-        List<Place> all =
+        List<Subnet> subnets =
                 region
                         .call(
                                 "DescribeSubnets",
@@ -89,21 +90,25 @@ final class Network {
                                 Comparator.comparing((Subnet each) ->
                                                 !Boolean.TRUE.equals(each.defaultForAz()))
                                         .thenComparing(Subnet::availabilityZone))
-                        .map(Network::place)
                         .toList();
+        List<Place> all = subnets.stream().map(Network::place).toList();
         if (all.isEmpty()) {
             throw wrong(
                     "VPC " + vpc + " in " + region.name() + " has no subnet",
                     "make one, or choose another VPC");
         }
-        Offerings offered = Offerings.of(region, type);
+
         if (settings.zones().isEmpty()) {
-            return List.of(
-                    all.stream()
-                            .filter(each -> offered.in(each.zone()))
-                            .findFirst()
-                            .orElseThrow(
-                                    () -> lacksType("VPC " + vpc + " has no subnet in", offered)));
+            List<Subnet> usable =
+                    subnets.stream().filter(each -> offered.in(each.availabilityZone())).toList();
+            if (usable.isEmpty()) {
+                throw lacksType("VPC " + vpc + " has no subnet in", offered);
+            }
+            var byZone = new LinkedHashMap<String, Place>();
+            usable.stream()
+                    .filter(each -> isInterchangeable(usable.getFirst(), each))
+                    .forEach(each -> byZone.putIfAbsent(each.availabilityZone(), place(each)));
+            return List.copyOf(byZone.values());
         }
         var places = new ArrayList<Place>();
         for (String zone : settings.zones()) {
@@ -127,6 +132,15 @@ final class Network {
                                                                     .toList()))));
         }
         return places;
+    }
+
+    /// Other subnets of a custom VPC may have no route to the internet, so belt only chooses among those that look public.
+    private static boolean isInterchangeable(Subnet first, Subnet other) {
+        return first.equals(other)
+                || (Boolean.TRUE.equals(first.defaultForAz())
+                        ? Boolean.TRUE.equals(other.defaultForAz())
+                        : Boolean.TRUE.equals(first.mapPublicIpOnLaunch())
+                                && Boolean.TRUE.equals(other.mapPublicIpOnLaunch()));
     }
 
     private Place ofSubnet(Ec2Region region, String id) throws InterruptedException {

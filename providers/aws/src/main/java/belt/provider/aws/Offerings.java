@@ -1,6 +1,7 @@
 package belt.provider.aws;
 
 import belt.core.BeltException;
+import belt.provider.aws.api.AwsProblem;
 import belt.provider.aws.api.Ec2Region;
 import java.util.HashSet;
 import java.util.Set;
@@ -34,6 +35,13 @@ record Offerings(String type, Set<String> zones) {
             } catch (BeltException.InvalidInput _) {
                 return new Offerings(
                         type, Set.of()); // a compatible cloud that does not offer the call
+            } catch (BeltException.MissingCredentials e) {
+                if (e.code() != AwsProblem.NOT_ALLOWED) {
+                    throw e;
+                }
+                // Policies written for belt 0.1.0 lack this action. The launch then tries the zones
+                // in turn.
+                return new Offerings(type, Set.of());
             }
             page.instanceTypeOfferings().stream()
                     .map(InstanceTypeOffering::location)

@@ -16,6 +16,7 @@ import belt.provider.aws.api.Ec2Region;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,17 +46,30 @@ final class Planner {
     private final AwsSettings settings;
     private final Ec2Regions regions;
     private final Types types;
+    private final Instances instances;
 
-    Planner(ProviderContext context, AwsSettings settings, Ec2Regions regions, Types types) {
+    Planner(
+            ProviderContext context,
+            AwsSettings settings,
+            Ec2Regions regions,
+            Types types,
+            Instances instances) {
         this.context = context;
         this.settings = settings;
         this.regions = regions;
         this.types = types;
+        this.instances = instances;
     }
 
-    /// The specs of a region's batches, place by place.
+    /// What the batches of a region have in common.
+    ///
+    /// @param places empty if the default VPC is not created yet
     private record Site(
-            List<MachineSpec> specs, @Nullable Price price, CreatePlan.Platform platform) {}
+            MachineSpec spec,
+            List<Network.Place> places,
+            @Nullable Price price,
+            CreatePlan.Platform platform,
+            boolean deprecatedImage) {}
 
     CreatePlan plan(CreateRequest request, Set<String> existing) throws InterruptedException {
         MachineSpec spec = withNodeLabels(withUserData(request.spec()));
@@ -75,17 +89,30 @@ final class Planner {
             sites.put(name, site(regions.of(name), spec));
         }
         var batches = new ArrayList<Batch>();
+        List<String> notes = notes(sites);
         for (Map.Entry<String, List<String>> share : shares(names, where).entrySet()) {
             Site site = sites.get(share.getKey());
             if (site != null) {
-                batches.addAll(batches(share.getValue(), site));
+                boolean hasManagers = !Collections.disjoint(request.spread(), share.getValue());
+                var zones =
+                        new ZoneChoice(
+                                site.places(),
+                                settings,
+                                hasManagers && !existing.isEmpty()
+                                        ? instances.zonesOf(
+                                                regions.of(share.getKey()), request.spread())
+                                        : List.of());
+                for (Batch batch : batches(share.getValue(), request.spread(), site)) {
+                    batches.add(site.places().isEmpty() ? batch : zones.assign(batch));
+                }
+                zones.findWarning().ifPresent(notes::add);
             }
         }
         return new CreatePlan(
                 batches,
                 present,
                 TOGETHER,
-                notes(sites),
+                notes,
                 sites.values().stream().map(Site::platform).findAny());
     }
 
@@ -118,20 +145,35 @@ final class Planner {
             notes.add("prices are the dearest spot prices of the last hour in each region");
         }
         sites.forEach((region, site) -> {
-            if (site.specs().getFirst().resolved().getOrDefault("vpc", "").isEmpty()) {
+            if (site.deprecatedImage()) {
+                notes.add(
+                        "image "
+                                + site.platform().image()
+                                + " is deprecated in "
+                                + region
+                                + "; it still boots, but choose a newer one");
+            }
+            if (site.places().isEmpty()) {
                 notes.add("makes the account's default VPC in " + region + ", which stays");
             }
             if (site.price() == null) {
-                notes.add("belt does not know the price in " + region);
+                notes.add(
+                        "belt does not know the price in "
+                                + region
+                                + "; set it with the option prices: '"
+                                + region
+                                + " "
+                                + site.spec().size()
+                                + " DOLLARS-AN-HOUR'");
             }
         });
         if (sites.values().stream().anyMatch(site -> site.price() != null)) {
             notes.add(
                     settings.spot()
-                            ? "disks, addresses and traffic cost extra"
+                            ? "root disks and public addresses are included at US rates, traffic costs extra"
                             : "prices are "
                                     + settings.prices().source()
-                                    + "; disks, addresses and traffic cost extra");
+                                    + "; root disks and public addresses are included at US rates, traffic costs extra");
         }
         return notes;
     }
@@ -185,43 +227,54 @@ final class Planner {
                 desired.size().isEmpty()
                         ? settings.options().get("instance-type", "t3.micro")
                         : desired.size();
-        Types.Type type = types.require(region, size);
+        // The default stands for its memory, so that it outlives its family.
+        Types.Type type =
+                types.require(
+                        region, desired.size().isEmpty() && size.equals("t3.micro") ? "1gb" : size);
+        types.requireOffered(region, type);
         String word =
                 desired.image().isEmpty() ? settings.options().get("ami", "") : desired.image();
         Images.Found image = Images.require(region, word, type.architecture());
-        List<Network.Place> places = new Network(settings, type.name()).places(region);
+        List<Network.Place> places =
+                new Network(settings, types.offerings(region, type.name())).places(region);
         new Keys(context.cluster(), settings).check(region);
-        var specs = new ArrayList<MachineSpec>();
-        for (Network.Place place : places.isEmpty() ? List.of(Network.Place.UNMADE) : places) {
-            var resolved = new LinkedHashMap<>(place.resolved());
-            resolved.put("device", settings.options().get("device-name", image.device()));
-            resolved.put("image-name", image.name());
-            resolved.put("ssh-user", settings.options().get("ssh-user", image.user()));
-            resolved.put(
-                    "created-at",
-                    context.around().clock().instant().truncatedTo(ChronoUnit.SECONDS).toString());
-            specs.add(
-                    desired.withSize(type.name())
-                            .withRegion(region.name())
-                            .withImage(image.id())
-                            .withResolved(resolved));
-        }
+        var resolved =
+                new LinkedHashMap<>(
+                        (places.isEmpty() ? Network.Place.UNMADE : places.getFirst()).resolved());
+        resolved.putAll(settings.prices().extras().tags());
+        resolved.put("device", settings.options().get("device-name", image.device()));
+        resolved.put("image-name", image.name());
+        resolved.put("ssh-user", settings.options().get("ssh-user", image.user()));
+        resolved.put(
+                "created-at",
+                context.around().clock().instant().truncatedTo(ChronoUnit.SECONDS).toString());
+        MachineSpec spec =
+                desired.withSize(type.name())
+                        .withRegion(region.name())
+                        .withImage(image.id())
+                        .withResolved(resolved);
         if (!places.isEmpty()) {
-            tryDry(region, specs.getFirst());
+            tryDry(
+                    region,
+                    spec,
+                    places.size() > 1 && types.offerings(region, type.name()).zones().isEmpty());
         }
         Optional<Price> price =
                 settings.spot()
-                        ? Prices.spot(region, type.name())
+                        ? settings.prices().spot(region, type.name())
                         : settings.prices().onDemand(region.name(), type.name());
         return new Site(
-                specs,
+                spec,
+                places,
                 price.orElse(null),
-                new CreatePlan.Platform(type.architecture(), image.name()));
+                new CreatePlan.Platform(type.architecture(), image.name()),
+                image.deprecated());
     }
 
     /// Checks by a dry run whether EC2 would accept the call: permissions and parameters are checked before anything is
     /// created. A compatible cloud without dry runs creates a machine, which is removed at once.
-    private void tryDry(Ec2Region region, MachineSpec spec) throws InterruptedException {
+    private void tryDry(Ec2Region region, MachineSpec spec, boolean hasOtherZones)
+            throws InterruptedException {
         Batch one = Batch.of(List.of("dry-run"), spec, null);
         try {
             List<String> made =
@@ -247,6 +300,11 @@ final class Planner {
             if (!Ec2Failures.isDryRunPassed(e)) {
                 throw e;
             }
+        } catch (BeltException.Unreachable e) {
+            // The launch tries the other zones.
+            if (e.code() != AwsProblem.NO_CAPACITY || !hasOtherZones) {
+                throw e;
+            }
         }
     }
 
@@ -260,17 +318,25 @@ final class Planner {
         return shares;
     }
 
-    /// Batches of one region, distributed round-robin over its places, also for a small request.
-    private static List<Batch> batches(List<String> names, Site site) {
+    /// Batches of one region: one for each manager, and enough others to use every zone that the options name.
+    private List<Batch> batches(List<String> names, Set<String> spread, Site site) {
         var batches = new ArrayList<Batch>();
-        int most = Math.min(BATCH, Math.ceilDiv(names.size(), site.specs().size()));
-        int from = 0;
-        for (int turn = 0; from < names.size(); turn++) {
-            List<String> left = names.subList(from, names.size());
+        var marked = new HashMap<>(site.spec().resolved());
+        marked.put(ZoneChoice.SPREAD, "true");
+        names.stream()
+                .filter(spread::contains)
+                .forEach(name ->
+                        batches.add(
+                                Batch.of(
+                                        List.of(name),
+                                        site.spec().withResolved(marked),
+                                        site.price())));
+        List<String> left = names.stream().filter(name -> !spread.contains(name)).toList();
+        int most = Math.min(BATCH, Math.ceilDiv(left.size(), Math.max(1, settings.zones().size())));
+        while (!left.isEmpty()) {
             int count = BatchNames.fit(left, most);
-            MachineSpec spec = site.specs().get(turn % site.specs().size());
-            batches.add(Batch.of(left.subList(0, count), spec, site.price()));
-            from += count;
+            batches.add(Batch.of(left.subList(0, count), site.spec(), site.price()));
+            left = left.subList(count, left.size());
         }
         return batches;
     }

@@ -18,7 +18,7 @@ final class Preparation {
     private final AwsSettings settings;
     private final Ec2Regions regions;
     private final SecurityGroups groups;
-    private final Map<String, List<Network.Place>> made = new HashMap<>();
+    private final Map<String, ZoneChoice> made = new HashMap<>();
     private final Map<String, Map<String, String>> ids = new HashMap<>();
 
     Preparation(
@@ -34,14 +34,13 @@ final class Preparation {
 
     CreatePlan run(CreatePlan plan) throws InterruptedException {
         var batches = new ArrayList<Batch>();
-        int turn = 0;
+
         for (Batch batch : plan.batches()) {
             MachineSpec spec = batch.spec();
             Ec2Region region = regions.of(spec.region());
             var resolved = new LinkedHashMap<>(spec.resolved());
             if (resolved.getOrDefault("vpc", "").isEmpty()) {
-                List<Network.Place> places = places(region, spec.size());
-                resolved.putAll(places.get(turn++ % places.size()).resolved());
+                resolved.putAll(zones(region, spec.size()).assign(batch).spec().resolved());
             }
             resolved.putAll(ids(region, resolved.getOrDefault("vpc", ""), spec.sshPublicKey()));
             batches.add(batch.withSpec(spec.withResolved(resolved)));
@@ -49,13 +48,17 @@ final class Preparation {
         return new CreatePlan(batches, plan.existing(), plan.together(), plan.notes());
     }
 
-    private List<Network.Place> places(Ec2Region region, String type) throws InterruptedException {
-        List<Network.Place> places = made.get(region.name() + " " + type);
-        if (places == null) {
-            places = new Network(settings, type).make(region);
-            made.put(region.name() + " " + type, places);
+    private ZoneChoice zones(Ec2Region region, String type) throws InterruptedException {
+        ZoneChoice zones = made.get(region.name() + " " + type);
+        if (zones == null) {
+            zones =
+                    new ZoneChoice(
+                            new Network(settings, Offerings.of(region, type)).make(region),
+                            settings,
+                            List.of());
+            made.put(region.name() + " " + type, zones);
         }
-        return places;
+        return zones;
     }
 
     private Map<String, String> ids(Ec2Region region, String vpc, String publicKey)

@@ -1,6 +1,7 @@
 package belt.provider.aws;
 
 import belt.core.FileFailure;
+import belt.provider.MachineState;
 import belt.provider.Price;
 import belt.provider.ProviderOptions;
 import belt.provider.aws.api.Ec2Region;
@@ -12,18 +13,20 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.services.ec2.model.SpotPrice;
 
 /// Prices of sizes, without querying another service (docs/adr/0130): on demand from the operator's own list, else from
-/// a small dated table; spot from EC2's own history. Linux, without disks, addresses and traffic. Unknown prices are
+/// a small dated table; spot from EC2's own history. Linux, with root disk and public address. Unknown prices are
 /// reported as such, never guessed.
 ///
 /// @param own `REGION TYPE` → dollars an hour, from the operator's file
 /// @param source where prices come from, with the date, for the note beside them
-record Prices(Map<String, BigDecimal> own, String source) {
+record Prices(Map<String, BigDecimal> own, String source, ExtraCharges extras) {
     /// When the table was written.
     static final String AS_OF = "2025-06";
 
@@ -31,6 +34,10 @@ record Prices(Map<String, BigDecimal> own, String source) {
             "EC2's of " + AS_OF + ", from a table in belt: AWS may have changed them";
 
     private static final String FORM = "REGION TYPE DOLLARS-AN-HOUR";
+
+    /// The option holds the entries themselves instead of a path.
+    private static final Pattern INLINE =
+            Pattern.compile("[a-z0-9-]+ +[a-z0-9.-]+ +[0-9.]+ *(,.*)?");
 
     /// Regions with the same price list, which the table covers.
     private static final Set<String> LISTED = Set.of("us-east-1", "us-east-2", "us-west-2");
@@ -78,13 +85,15 @@ record Prices(Map<String, BigDecimal> own, String source) {
     static Prices of(ProviderOptions options) {
         return options.find("prices")
                 .map(file -> read(options, file))
-                .orElseGet(() -> new Prices(Map.of(), TABLE));
+                .orElseGet(() -> new Prices(Map.of(), TABLE, ExtraCharges.of(options)));
     }
 
     private static Prices read(ProviderOptions options, String file) {
         var own = new HashMap<String, BigDecimal>();
+        boolean inline = INLINE.matcher(file).matches();
         try {
-            for (String line : Files.readAllLines(Path.of(file))) {
+            for (String line :
+                    inline ? List.of(file.split(",")) : Files.readAllLines(Path.of(file))) {
                 String[] words = line.replaceFirst("#.*", "").strip().split("\\s+");
                 if (words.length == 3) {
                     own.put(words[0] + " " + words[1], new BigDecimal(words[2]));
@@ -92,8 +101,16 @@ record Prices(Map<String, BigDecimal> own, String source) {
                     throw options.bad("prices", "its line '" + line + "' is not: " + FORM);
                 }
             }
-            String day = Files.getLastModifiedTime(Path.of(file)).toString().substring(0, 10);
-            return new Prices(own, "those of " + file + " of " + day + ", else " + TABLE);
+            String origin =
+                    inline
+                            ? "the option prices"
+                            : file
+                                    + " of "
+                                    + Files.getLastModifiedTime(Path.of(file))
+                                            .toString()
+                                            .substring(0, 10);
+            return new Prices(
+                    own, "those of " + origin + ", else " + TABLE, ExtraCharges.of(options));
         } catch (NumberFormatException e) {
             throw options.bad("prices", "a line of it has no price; each is: " + FORM);
         } catch (IOException | InvalidPathException e) {
@@ -103,6 +120,21 @@ record Prices(Map<String, BigDecimal> own, String source) {
 
     /// The price on demand; empty if unknown.
     Optional<Price> onDemand(String region, String type) {
+        return instance(region, type).map(extras::addTo);
+    }
+
+    /// The hourly price of an existing on-demand machine in its present state; empty if unknown.
+    Optional<BigDecimal> current(
+            String region, String type, MachineState state, Map<String, String> tags) {
+        ExtraCharges charges = ExtraCharges.find(tags).orElse(extras);
+        return instance(region, type)
+                .map(price ->
+                        state == MachineState.STOPPED
+                                ? charges.disk()
+                                : charges.addTo(price).perHour());
+    }
+
+    private Optional<Price> instance(String region, String type) {
         BigDecimal known = own.get(region + " " + type);
         return known != null ? Optional.of(Price.hourly(known)) : listed(region, type);
     }
@@ -125,7 +157,7 @@ record Prices(Map<String, BigDecimal> own, String source) {
     }
 
     /// The highest of the latest spot prices in a region's zones; empty if EC2 reports none.
-    static Optional<Price> spot(Ec2Region region, String type) throws InterruptedException {
+    Optional<Price> spot(Ec2Region region, String type) throws InterruptedException {
         return region
                 .call(
                         "DescribeSpotPriceHistory",
@@ -139,6 +171,7 @@ record Prices(Map<String, BigDecimal> own, String source) {
                 .map(SpotPrice::spotPrice)
                 .map(BigDecimal::new)
                 .max(Comparator.naturalOrder())
-                .map(Price::hourly);
+                .map(Price::hourly)
+                .map(extras::addTo);
     }
 }

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
 import belt.provider.ProviderContext;
+import belt.provider.aws.api.Ec2Failures;
 import belt.provider.aws.api.Ec2Region;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +114,11 @@ final class SecurityGroups {
                             .groupId();
             return SecurityGroup.builder().groupId(id).groupName(name).vpcId(vpc).build();
         } catch (BeltException.InvalidInput e) {
-            return find(region, vpc, name).orElseThrow(() -> e);
+            Optional<SecurityGroup> existing =
+                    Ec2Failures.isDuplicate(e)
+                            ? region.awaitVisible(() -> find(region, vpc, name))
+                            : find(region, vpc, name);
+            return existing.orElseThrow(() -> e);
         }
     }
 
@@ -152,10 +157,11 @@ final class SecurityGroups {
             // one existing rule makes the whole call fail, after a lost reply for example: then
             // rule by rule
             if (permissions.size() == 1) {
-                if (find(region, id)
-                        .map(each -> keys(Rules.of(each, to, ids)))
-                        .orElse(Set.of())
-                        .containsAll(keys(rules))) {
+                if (Ec2Failures.isDuplicate(e)
+                        || find(region, id)
+                                .map(each -> keys(Rules.of(each, to, ids)))
+                                .orElse(Set.of())
+                                .containsAll(keys(rules))) {
                     return;
                 }
                 throw e;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.Vpc;
@@ -27,7 +28,7 @@ final class Sites {
     /// The site that new instances of a region would be in.
     Site planned(Ec2Region region) throws InterruptedException {
         boolean open = !settings.options().has("private-address-only");
-        Optional<String> id = new Network(settings, "").chosenVpc(region);
+        Optional<String> id = new Network(settings, new Offerings("", Set.of())).chosenVpc(region);
         if (id.isEmpty()) {
             return new Site(name(region, Optional.empty()), List.of(DEFAULT_RANGE), open);
         }

@@ -36,6 +36,7 @@ final class Tags {
         tags.put(IMAGE, spec.resolved().getOrDefault("image-name", spec.image()));
         tags.put(SSH_USER, spec.resolved().getOrDefault("ssh-user", ""));
         tags.put(CREATED, spec.resolved().getOrDefault("created-at", ""));
+        ExtraCharges.find(spec.resolved()).ifPresent(extras -> tags.putAll(extras.tags()));
         spec.labels().forEach((key, value) -> tags.put(LABEL + key, value));
         tags.putAll(BatchNames.tags(batch.names()));
         return tags;

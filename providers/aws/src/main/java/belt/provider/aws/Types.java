@@ -8,6 +8,7 @@ import belt.provider.SizeOffer;
 import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,12 @@ final class Types {
                             32768,
                             "t3.2xlarge"));
 
+    /// Burstable families whose sizes have the same memory, the preferred one first.
+    private static final List<String> FAMILIES = List.of("t3", "t3a", "t2");
+
+    private static final int MAX_ALTERNATIVES = 6;
+
+    private final Map<String, Offerings> offerings = new ConcurrentHashMap<>();
     private final Prices prices;
     private final Map<String, Type> known = new ConcurrentHashMap<>();
 
@@ -57,11 +64,11 @@ final class Types {
         this.prices = prices;
     }
 
-    /// The type for a word: its name, or the smallest t3 with that memory.
+    /// The type for a word: its name, or the smallest burstable type with that memory that the region offers.
     ///
     /// @throws BeltException.InvalidInput naming the nearest types
     Type require(Ec2Region region, String text) throws InterruptedException {
-        String name = named(text);
+        String name = resolve(region, text);
         Type type = known.get(key(region, name));
         if (type != null) {
             return type;
@@ -82,6 +89,72 @@ final class Types {
         } catch (BeltException.InvalidInput e) {
             throw unknown(region, text, all(region));
         }
+    }
+
+    private String resolve(Ec2Region region, String text) throws InterruptedException {
+        String preferred = named(text);
+        if (!preferred.equals(text)) {
+            for (String family : FAMILIES) {
+                String name = family + preferred.substring(preferred.indexOf('.'));
+                if (!offerings(region, name).zones().isEmpty()) {
+                    return name;
+                }
+            }
+        }
+        return preferred;
+    }
+
+    Offerings offerings(Ec2Region region, String type) throws InterruptedException {
+        Offerings found = offerings.get(key(region, type));
+        if (found == null) {
+            found = Offerings.of(region, type);
+            offerings.put(key(region, type), found);
+        }
+        return found;
+    }
+
+    /// Refuses a type that no zone offers. If no similar type is offered either, the cloud does not report offerings.
+    void requireOffered(Ec2Region region, Type type) throws InterruptedException {
+        if (offerings(region, type.name()).zones().isEmpty()) {
+            Optional<String> others = alternatives(region, type);
+            if (others.isPresent()) {
+                throw new BeltException.InvalidInput(
+                                ProviderProblem.UNKNOWN_SIZE,
+                                "EC2 does not offer "
+                                        + type.name()
+                                        + " in any zone of "
+                                        + region.name())
+                        .withDetail(others.get());
+            }
+        }
+    }
+
+    /// Names offered types of the same architecture with at least as much memory, for an error message.
+    Optional<String> alternatives(Ec2Region region, Type type) throws InterruptedException {
+        List<Type> similar =
+                all(region).stream()
+                        .filter(each ->
+                                !each.name().equals(type.name())
+                                        && each.architecture().equals(type.architecture())
+                                        && each.memoryBytes() >= type.memoryBytes())
+                        .sorted(
+                                Comparator.comparingLong(Type::memoryBytes)
+                                        .thenComparingInt(
+                                                each -> Math.abs(each.cpus() - type.cpus()))
+                                        .thenComparing(each ->
+                                                each.name().charAt(0) != type.name().charAt(0))
+                                        .thenComparing(Type::name))
+                        .limit(MAX_ALTERNATIVES)
+                        .toList();
+        var offered = new ArrayList<String>();
+        for (Type each : similar) {
+            if (offered.size() < 3 && !offerings(region, each.name()).zones().isEmpty()) {
+                offered.add("size " + each.name() + " in region " + region.name());
+            }
+        }
+        return offered.isEmpty()
+                ? Optional.empty()
+                : Optional.of("available instead: " + String.join(", ", offered));
     }
 
     /// The types of existing machines; those that EC2 no longer knows are left out.

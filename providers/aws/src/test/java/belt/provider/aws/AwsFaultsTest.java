@@ -129,7 +129,7 @@ class AwsFaultsTest {
             bed.ec2().faults().fail("RunInstances", Ec2Error.INVALID_KEY_PAIR, 2);
             assertThat(provider.create(batch, _ -> {})).hasSize(1);
             Batch other = prepared(provider, "b");
-            bed.ec2().faults().fail("RunInstances", Ec2Error.INVALID_GROUP, 50);
+            bed.ec2().faults().fail("RunInstances", Ec2Error.INVALID_GROUP, 500);
             failsWith("provider.not-found", () -> provider.create(other, _ -> {}));
         }
     }
@@ -150,7 +150,7 @@ class AwsFaultsTest {
             bed.ec2().faults().quota(19);
             failsWith("provider.quota", () -> provider.create(batch, _ -> {}));
             bed.ec2().faults().quota(1000);
-            bed.ec2().faults().capacity("us-east-1a", 9);
+            List.of("a", "b", "c").forEach(zone -> bed.ec2().faults().capacity(HOME + zone, 9));
             failsWith("aws.no-capacity", () -> provider.create(batch, _ -> {}));
             assertThat(bed.ec2().liveInstances(HOME)).isEmpty();
             assertThat(provider.list(Selection.cluster())).isEmpty();

@@ -90,7 +90,7 @@ class AwsFlagsTest {
         Path own = Files.writeString(folder.resolve("prices"), "# mine\nus-east-1 t3.micro 1.25\n");
         try (MachineProvider provider = bed.open(Map.of("prices", own.toString()))) {
             CreatePlan plan = provider.plan(request);
-            assertThat(plan.price().orElseThrow().perHour()).isEqualByComparingTo("1.25");
+            assertThat(plan.price().orElseThrow().perHour()).isEqualByComparingTo("1.256753");
             assertThat(plan.notes().getFirst()).contains(own.toString());
         }
         Files.writeString(own, "us-east-1 t3.micro cheap\n");
@@ -165,6 +165,7 @@ class AwsFlagsTest {
         options.put("amazonec2-encrypt-ebs-volume", "true");
         options.put("amazonec2-kms-key", "alias/belt");
         options.put("amazonec2-iam-instance-profile", "node");
+        bed.ec2().faults().allow("iam:PassRole");
         options.put("amazonec2-request-spot-instance", "true");
         options.put("amazonec2-spot-price", "0.02");
         options.put("amazonec2-block-duration-minutes", "60");

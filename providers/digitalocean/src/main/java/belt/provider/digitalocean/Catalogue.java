@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The available sizes, regions and images. Sizes and regions are fetched once; they do not change while a command
@@ -91,26 +92,63 @@ final class Catalogue {
                 .toList();
     }
 
-    /// A size by its slug, or the cheapest of exactly that memory: `1gb`, `8192MB`.
-    SizeOffer requireSize(String word) throws InterruptedException {
+    /// A size by its slug, or the cheapest of that memory that all of these regions offer: `1gb`, `8192MB`.
+    SizeOffer requireSize(String word, List<String> where) throws InterruptedException {
         List<SizeOffer> offers = sizeOffers();
         Optional<SizeOffer> exact =
                 offers.stream()
                         .filter(each -> each.size().text().equalsIgnoreCase(word))
                         .findFirst();
-        Optional<SizeOffer> found = exact.or(() -> ofMemory(word, offers));
+        List<SizeOffer> listed = sizes().stream().map(Size::offer).toList();
+        List<SizeOffer> local =
+                offers.stream().filter(each -> each.regions().containsAll(where)).toList();
+        Optional<SizeOffer> found =
+                exact.or(() -> ofMemory(word, local))
+                        .or(() ->
+                                ofMemory(word, listed)
+                                        .flatMap(wanted -> atLeast(wanted, local).findFirst()))
+                        .or(() -> ofMemory(word, offers));
         if (found.isEmpty()) {
-            boolean retired =
-                    sizes().stream().anyMatch(each -> each.offer().size().text().equals(word));
+            if (listed.stream().anyMatch(each -> each.size().text().equals(word))) {
+                throw new BeltException.InvalidInput(
+                                ProviderProblem.UNKNOWN_SIZE,
+                                "DigitalOcean no longer offers size " + word)
+                        .withDetail(alternatives(word, where.getFirst()));
+            }
             throw unknown(
                     ProviderProblem.UNKNOWN_SIZE,
-                    retired
-                            ? "DigitalOcean offers no longer size " + word
-                            : "DigitalOcean has no size " + word,
+                    "DigitalOcean has no size " + word,
                     word,
                     offers.stream().map(each -> each.size().text()).toList());
         }
         return found.get();
+    }
+
+    /// The offers with at least as much memory, the cheapest first.
+    private static Stream<SizeOffer> atLeast(SizeOffer wanted, List<SizeOffer> offers) {
+        return offers.stream()
+                .filter(each -> each.size().memoryBytes() >= wanted.size().memoryBytes())
+                .sorted(Comparator.comparing(Catalogue::perHour));
+    }
+
+    /// Names what a region offers in place of a size, for an error message.
+    String alternatives(String slug, String region) throws InterruptedException {
+        List<SizeOffer> others =
+                sizeOffers().stream()
+                        .filter(each ->
+                                each.regions().contains(region) && !each.size().text().equals(slug))
+                        .toList();
+        List<String> names =
+                sizes().stream()
+                        .map(Size::offer)
+                        .filter(each -> each.size().text().equals(slug))
+                        .flatMap(wanted -> atLeast(wanted, others))
+                        .limit(3)
+                        .map(each -> "size " + each.size().text() + " in region " + region)
+                        .toList();
+        return names.isEmpty()
+                ? "choose another region"
+                : "available instead: " + String.join(", ", names);
     }
 
     private static Optional<SizeOffer> ofMemory(String word, List<SizeOffer> offers) {
@@ -155,7 +193,11 @@ final class Catalogue {
             throw new BeltException.InvalidInput(
                             ProviderProblem.UNKNOWN_SIZE,
                             "region " + slug + " has no machines of size " + size.size().text())
-                    .withDetail("it is offered in " + String.join(", ", size.regions()));
+                    .withDetail(
+                            "it is offered in "
+                                    + String.join(", ", size.regions())
+                                    + "; "
+                                    + alternatives(size.size().text(), slug));
         }
         return slug;
     }
@@ -168,6 +210,20 @@ final class Catalogue {
         var all = new ArrayList<>(vendor.distributions());
         all.addAll(vendor.ownImages());
         return all;
+    }
+
+    /// The default image, or the next Ubuntu LTS release once DigitalOcean has removed it.
+    Image defaultImage() throws InterruptedException {
+        Optional<Image> image = vendor.image(Settings.DEFAULT_IMAGE);
+        if (image.isEmpty()) {
+            image =
+                    vendor.distributions().stream()
+                            .filter(each ->
+                                    word(each).matches("ubuntu-\\d[02468]-04-x64")
+                                            && word(each).compareTo(Settings.DEFAULT_IMAGE) > 0)
+                            .min(Comparator.comparing(Catalogue::word));
+        }
+        return image.isPresent() ? image.get() : requireImage(Settings.DEFAULT_IMAGE);
     }
 
     /// An image by slug, id, or the name of one of the account's own; it must exist in this region.

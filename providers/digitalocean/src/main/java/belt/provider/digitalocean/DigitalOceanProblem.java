@@ -13,6 +13,9 @@ enum DigitalOceanProblem implements ProblemCode {
     FILE("digitalocean.file", "Check the path, and that you may read the file"),
     TOO_MANY_RULES(
             "digitalocean.too-many-rules", "Open a range of ports instead of each by itself"),
+    SOLD_OUT(
+            "digitalocean.sold-out",
+            "Choose a size that the message names or another region, or try again later"),
     REFUSED("digitalocean.refused", "Change what the message names");
 
     private final String id;

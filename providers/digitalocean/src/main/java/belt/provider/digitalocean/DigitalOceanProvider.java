@@ -60,8 +60,8 @@ final class DigitalOceanProvider extends CloudProvider {
         this.vendor = new Vendor(http, token, api);
         this.catalogue = new Catalogue(api, vendor);
         var vpcs = new Vpcs(api);
-        this.droplets = new Droplets(context, settings, api, vpcs);
-        this.keys = new Keys(vendor, settings, context.cluster());
+        this.droplets = new Droplets(context, settings, api, vpcs, catalogue);
+        this.keys = new Keys(api, vendor, settings, context.cluster());
         this.planner = new Planner(context, settings, vpcs, catalogue, keys);
         this.power =
                 new Power(
@@ -123,7 +123,7 @@ final class DigitalOceanProvider extends CloudProvider {
 
     @Override
     public MachineSize size(String text) throws InterruptedException {
-        return catalogue.requireSize(text).size();
+        return catalogue.requireSize(text, List.of(settings.region())).size();
     }
 
     @Override

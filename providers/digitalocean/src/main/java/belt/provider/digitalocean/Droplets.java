@@ -16,6 +16,7 @@ import com.google.gson.JsonPrimitive;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,18 +28,25 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and changes droplets, with 64-bit ids.
 final class Droplets {
+    /// The price factor for daily backups, which the API enables unless a policy is given.
+    static final BigDecimal WITH_BACKUPS = new BigDecimal("1.3");
+
     private static final String PATH = "/v2/droplets";
+    private static final Duration KEY_DELAY = Duration.ofMinutes(2);
+    private static final Duration KEY_POLL = Duration.ofSeconds(5);
 
     private final ProviderContext context;
     private final Settings settings;
     private final Api api;
     private final Vpcs vpcs;
+    private final Catalogue catalogue;
 
-    Droplets(ProviderContext context, Settings settings, Api api, Vpcs vpcs) {
+    Droplets(ProviderContext context, Settings settings, Api api, Vpcs vpcs, Catalogue catalogue) {
         this.context = context;
         this.settings = settings;
         this.api = api;
         this.vpcs = vpcs;
+        this.catalogue = catalogue;
     }
 
     /// A droplet.
@@ -144,7 +152,7 @@ final class Droplets {
                 reader(); // afterwards a failure would hide that they exist
         JsonObject answer;
         try {
-            answer = api.call("POST", PATH, body(batch));
+            answer = order(batch);
             return Api.read(call, answer, each -> made(each, read));
         } catch (BeltException.Unreachable e) {
             Throwable cause = e.getCause();
@@ -163,6 +171,24 @@ final class Droplets {
         }
     }
 
+    /// A key that was just uploaded can be unknown to this call for a while.
+    private JsonObject order(Batch batch) throws InterruptedException {
+        Instant until = context.around().clock().instant().plus(KEY_DELAY);
+        while (true) {
+            try {
+                return api.call("POST", PATH, body(batch));
+            } catch (BeltException.InvalidInput e) {
+                if (!Failures.isUnknownKey(e)
+                        || context.around().clock().instant().isAfter(until)) {
+                    throw e;
+                }
+                context.around()
+                        .waiting()
+                        .pause(KEY_POLL, "DigitalOcean to accept the new SSH key");
+            }
+        }
+    }
+
     private static List<Machine> made(JsonObject answer, Function<JsonObject, Droplet> read) {
         return Api.list(answer, "droplets", "POST " + PATH).stream()
                 .map(each -> read.apply(each.getAsJsonObject()).machine())
@@ -178,6 +204,20 @@ final class Droplets {
     /// The error code does not tell whether the account's limit is reached: its numbers do.
     private BeltException refused(Batch batch, BeltException.InvalidInput e)
             throws InterruptedException {
+        if (Failures.isSoldOut(e)) {
+            MachineSpec spec = batch.spec();
+            return new BeltException.InvalidInput(
+                            DigitalOceanProblem.SOLD_OUT,
+                            "DigitalOcean has no capacity for "
+                                    + spec.size()
+                                    + " in "
+                                    + spec.region(),
+                            e)
+                    .withDetail(
+                            e.detail().orElse("")
+                                    + "; "
+                                    + catalogue.alternatives(spec.size(), spec.region()));
+        }
         int limit =
                 Api.object(api.get("/v2/account"), "account", "the account")
                         .get("droplet_limit")
@@ -259,6 +299,11 @@ final class Droplets {
         JsonObject size = from.getAsJsonObject("size");
         BigDecimal price =
                 size.has("price_hourly") ? size.get("price_hourly").getAsBigDecimal() : null;
+        if (price != null
+                && from.get("features") instanceof JsonArray features
+                && features.contains(new JsonPrimitive("backups"))) {
+            price = price.multiply(WITH_BACKUPS);
+        }
         List<String> addresses = addresses(from.getAsJsonObject("networks"));
         boolean busy = from.get("locked").getAsBoolean();
         String status = from.get("status").getAsString();

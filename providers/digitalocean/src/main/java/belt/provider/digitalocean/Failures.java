@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.Locale;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.http.conn.ConnectTimeoutException;
 import org.apache.http.conn.ConnectionPoolTimeoutException;
@@ -67,5 +68,23 @@ final class Failures {
                 || cause instanceof UnknownHostException
                 || cause instanceof NoRouteToHostException
                 || cause instanceof SSLHandshakeException;
+    }
+
+    static boolean isDuplicateKey(BeltException e) {
+        return says(e, "already in use");
+    }
+
+    static boolean isUnknownKey(BeltException e) {
+        return says(e, "invalid key identifiers");
+    }
+
+    static boolean isSoldOut(BeltException e) {
+        return says(e, "size is not available");
+    }
+
+    /// All refusals have the status 422 and the same id, so only the vendor's message tells them apart.
+    private static boolean says(BeltException e, String phrase) {
+        return e.code() == DigitalOceanProblem.REFUSED
+                && e.detail().orElse("").toLowerCase(Locale.ROOT).contains(phrase);
     }
 }

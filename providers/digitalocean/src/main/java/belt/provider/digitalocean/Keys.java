@@ -11,11 +11,13 @@ import java.util.Optional;
 
 /// The cluster's SSH key in the account: uploaded once, under a name that marks it as belt's.
 final class Keys {
+    private final Api api;
     private final Vendor vendor;
     private final Settings settings;
     private final String cluster;
 
-    Keys(Vendor vendor, Settings settings, String cluster) {
+    Keys(Api api, Vendor vendor, Settings settings, String cluster) {
+        this.api = api;
         this.vendor = vendor;
         this.settings = settings;
         this.cluster = cluster;
@@ -50,10 +52,10 @@ final class Keys {
     /// Another belt may upload it at the same time, and a lost reply looks the same: only its presence counts.
     private void upload(String line, String fingerprint) throws InterruptedException {
         try {
-            vendor.createKey(name(), line);
+            api.patiently(() -> vendor.createKey(name(), line));
         } catch (BeltException e) {
             if (e instanceof BeltException.MissingCredentials
-                    || vendor.key(fingerprint).isEmpty()) {
+                    || (!Failures.isDuplicateKey(e) && vendor.key(fingerprint).isEmpty())) {
                 throw e;
             }
         }

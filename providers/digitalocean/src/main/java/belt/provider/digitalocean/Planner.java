@@ -5,6 +5,7 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.MachineSpec;
+import belt.provider.Price;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
 import belt.provider.Site;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Turns a request into calls: ten names each, every word resolved.
 final class Planner {
@@ -45,12 +47,25 @@ final class Planner {
     CreatePlan plan(CreateRequest request, Set<String> there) throws InterruptedException {
         MachineSpec asked = request.spec();
         check(request);
-        SizeOffer size = catalogue.requireSize(or(asked.size(), settings.size()));
+        // The default stands for its memory, so that it outlives its slug.
+        String defaultSize =
+                settings.size().equals(Settings.DEFAULT_SIZE) ? "1gb" : settings.size();
+        SizeOffer size =
+                catalogue.requireSize(
+                        or(asked.size(), defaultSize),
+                        regions(request).stream()
+                                .map(region -> region.toLowerCase(Locale.ROOT))
+                                .toList());
         var places = new ArrayList<String>();
         for (String region : regions(request)) {
             places.add(catalogue.requireRegion(region, size));
         }
-        Image image = catalogue.requireImage(or(asked.image(), settings.image()));
+        boolean byDefault =
+                asked.image().isEmpty() && settings.image().equals(Settings.DEFAULT_IMAGE);
+        Image image =
+                byDefault
+                        ? catalogue.defaultImage()
+                        : catalogue.requireImage(or(asked.image(), settings.image()));
         MachineSpec spec =
                 asked.withSize(size.size().text())
                         .withImage(Catalogue.word(image))
@@ -70,21 +85,35 @@ final class Planner {
             }
             MachineSpec here = spec.withRegion(place).withResolved(network(place));
             for (List<String> names : dealt(request.names(), existing, turn, places.size())) {
-                batches.add(Batch.of(names, here, size.price()));
+                batches.add(Batch.of(names, here, price(size)));
             }
+        }
+        var notes = new ArrayList<String>();
+        if (settings.backups()) {
+            notes.add("prices include 30% for daily backups");
+        }
+        if (byDefault && !spec.image().equals(Settings.DEFAULT_IMAGE)) {
+            notes.add(
+                    "DigitalOcean no longer offers "
+                            + Settings.DEFAULT_IMAGE
+                            + "; new machines get "
+                            + spec.image());
         }
         return new CreatePlan(
                 batches,
                 existing,
                 Math.min(TOGETHER, context.parallel()),
-                notes(size),
+                notes,
                 Optional.of(new CreatePlan.Platform("x86_64", spec.image())));
     }
 
-    private List<String> notes(SizeOffer size) {
-        return settings.backups() && size.price() != null
-                ? List.of("backups cost about a fifth more than the prices shown")
-                : List.of();
+    private @Nullable Price price(SizeOffer size) {
+        Price price = size.price();
+        return price == null || !settings.backups()
+                ? price
+                : new Price(
+                        price.perHour().multiply(Droplets.WITH_BACKUPS),
+                        price.perMonth().multiply(Droplets.WITH_BACKUPS));
     }
 
     private static String or(String asked, String usual) {

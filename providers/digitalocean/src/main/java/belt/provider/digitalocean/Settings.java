@@ -45,6 +45,8 @@ record Settings(
         List<String> tags) {
     static final URI VENDOR = URI.create("https://api.digitalocean.com");
     static final String TOKEN = "access-token";
+    static final String DEFAULT_SIZE = "s-1vcpu-1gb";
+    static final String DEFAULT_IMAGE = "ubuntu-24-04-x64";
     private static final String TAG = "[a-zA-Z0-9_:-]{1,255}";
 
     static final List<ProviderOption> OPTIONS =
@@ -57,9 +59,9 @@ record Settings(
                             .usually(VENDOR.toString()),
                     ProviderOptions.CA_BUNDLE,
                     option("region", "region").usually("nyc3"),
-                    option("size", "size where none is given").usually("s-1vcpu-1gb"),
+                    option("size", "size where none is given").usually(DEFAULT_SIZE),
                     option("image", "image: its slug, its id, or the name of one of your own")
-                            .usually("ubuntu-24-04-x64"),
+                            .usually(DEFAULT_IMAGE),
                     option("ssh-user", "account to log in to").usually("root"),
                     option("ssh-port", "port of SSH").usually("22"),
                     option(

@@ -65,6 +65,11 @@ public final class Ec2Failures {
         return e.getCause() instanceof SdkException cause && code(cause).equals("DryRunOperation");
     }
 
+    /// Whether a resource could not be created because it exists, though listings may not show it yet.
+    public static boolean isDuplicate(BeltException e) {
+        return e.getCause() instanceof SdkException cause && code(cause).endsWith(".Duplicate");
+    }
+
     /// Whether a call that failed this way may have taken effect anyway.
     public static boolean outcomeUnknown(SdkException e) {
         if (e instanceof AwsServiceException service) {

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.provider.ProviderProblem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
@@ -12,7 +13,7 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 ///
 /// @param name the region's name
 public record Ec2Region(String name, Ec2Client client, RequestThrottle requestThrottle) {
-    private static final Duration SETTLING = Duration.ofSeconds(20);
+    private static final Duration SETTLING = Duration.ofMinutes(2);
 
     /// Makes a call.
     ///
@@ -57,6 +58,22 @@ public record Ec2Region(String name, Ec2Client client, RequestThrottle requestTh
                 requestThrottle.settle("EC2 to know what was just made");
             }
         }
+    }
+
+    /// A lookup that may miss a new resource.
+    public interface Lookup<T> {
+        Optional<T> find() throws InterruptedException;
+    }
+
+    /// Repeats a lookup of a resource that is known to exist until EC2 shows it; empty if it never does.
+    public <T> Optional<T> awaitVisible(Lookup<T> lookup) throws InterruptedException {
+        Instant until = requestThrottle.now().plus(SETTLING);
+        Optional<T> found = lookup.find();
+        while (found.isEmpty() && requestThrottle.now().isBefore(until)) {
+            requestThrottle.settle("EC2 to list a new resource");
+            found = lookup.find();
+        }
+        return found;
     }
 
     private BeltException failure(String action, SdkException e) {
