@@ -105,7 +105,9 @@ public final class CpuCheck {
         try (MachineProvider provider = providers.open(group.provider(), group.options())) {
             MachineSize size = provider.size(group.size());
             cpus = size.memoryBytes() == 0 ? 0 : size.cpus(); // unknown for own servers
-        } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
+        } catch (BeltException.MissingCredentials
+                | BeltException.Unreachable
+                | BeltException.InvalidInput e) {
             out.detail(String.valueOf(e.getMessage())); // creating them will report it
         }
         sizes.put(group, cpus);

@@ -1,33 +1,50 @@
 package belt.operations.up;
 
+import belt.operations.machines.machine.MachinePower;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 
-/// The providers' own names for the sizes in a file: a droplet that was ordered as `1gb` is listed as `s-1vcpu-1gb`.
+/// Compares the sizes in a file with those of existing machines: a droplet that was ordered as `1gb` is listed as `s-1vcpu-1gb`.
 record SizeNames(ClusterProviders providers) {
-
-    /// Asks only for the groups that have a machine whose size is spelled otherwise.
-    Map<ClusterFile.Machines, String> of(ClusterFile file, CurrentState currentState)
-            throws InterruptedException {
-        var names = new HashMap<ClusterFile.Machines, String>();
+    /// The names of the machines that have the size of their group under another name. A provider's catalog changes over time, so it is
+    /// consulted only for machines whose own record does not decide.
+    Set<String> of(ClusterFile file, CurrentState currentState) throws InterruptedException {
+        var fitting = new HashSet<String>();
         for (ClusterFile.Machines group : file.machines()) {
-            if (currentState.machines().values().stream().anyMatch(each -> differs(group, each))) {
+            var undecided = new ArrayList<Machine>();
+            for (String name : group.names()) {
+                Machine machine = currentState.machines().get(name);
+                if (machine == null || !differs(group, machine)) {
+                    continue;
+                }
+                if (MachinePower.satisfies(
+                        providers.type(group.provider()), machine, group.size())) {
+                    fitting.add(name);
+                } else {
+                    undecided.add(machine);
+                }
+            }
+            if (!undecided.isEmpty()) {
                 try (MachineProvider provider = providers.open(group.provider(), group.options())) {
-                    names.put(group, provider.size(group.size()).text());
+                    String size = provider.size(group.size()).text();
+                    undecided.stream()
+                            .filter(each -> each.size().equals(size))
+                            .forEach(each -> fitting.add(each.name()));
                 }
             }
         }
-        return names;
+        return fitting;
     }
 
     private static boolean differs(ClusterFile.Machines group, Machine machine) {
-        return !UnfinishedOrders.isHalfMade(machine)
+        return group.sizeGiven()
+                && !UnfinishedOrders.isHalfMade(machine)
                 && machine.provider().equals(group.provider())
-                && !machine.size().equals(group.size())
-                && group.names().contains(machine.name());
+                && !machine.size().equals(group.size());
     }
 }

@@ -11,6 +11,7 @@ import belt.provider.MachineState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,17 +26,15 @@ public final class UpPlanner {
     ///
     /// @throws BeltException.InvalidInput for a change that requires rebuilding a machine
     public static List<UpStep> plan(ClusterFile file, CurrentState currentState) {
-        return plan(file, currentState, Map.of());
+        return plan(file, currentState, Set.of());
     }
 
-    /// @param sizes what providers call the sizes of groups, where that is not the file's word
-    static List<UpStep> plan(
-            ClusterFile file, CurrentState currentState, Map<ClusterFile.Machines, String> sizes) {
+    /// @param fitting the machines that have their group's size under another name
+    static List<UpStep> plan(ClusterFile file, CurrentState currentState, Set<String> fitting) {
         var steps = new ArrayList<UpStep>();
         for (ClusterFile.Machines group : file.machines()) {
-            String size = sizes.getOrDefault(group, group.size());
             for (String name : group.names()) {
-                refuseRebuild(group, size, currentState.machines().get(name));
+                refuseRebuild(group, fitting.contains(name), currentState.machines().get(name));
             }
         }
         steps.addAll(nodes(file, currentState));
@@ -122,14 +121,11 @@ public final class UpPlanner {
     }
 
     private static void refuseRebuild(
-            ClusterFile.Machines group, String size, @Nullable Machine machine) {
+            ClusterFile.Machines group, boolean fits, @Nullable Machine machine) {
         if (machine == null || UnfinishedOrders.isHalfMade(machine)) {
             return;
         }
-        boolean otherSize =
-                group.sizeGiven()
-                        && !group.size().equals(machine.size())
-                        && !size.equals(machine.size());
+        boolean otherSize = group.sizeGiven() && !group.size().equals(machine.size()) && !fits;
         if (otherSize || !group.provider().equals(machine.provider())) {
             throw new BeltException.InvalidInput(
                             YamlProblem.BAD_VALUE,

@@ -6,6 +6,9 @@ import java.util.Map;
 
 /// Labels of existing machines.
 public final class Labels {
+    /// Set by a provider on a machine that was ordered in a retired size and got its successor. The value is the retired size.
+    public static final String REPLACES_SIZE = "belt.replaces-size";
+
     private Labels() {}
 
     /// A machine's outcome with labels added; those of other keys stay.

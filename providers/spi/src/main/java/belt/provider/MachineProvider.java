@@ -5,6 +5,7 @@ import belt.core.Outcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -116,7 +117,17 @@ public interface MachineProvider extends AutoCloseable {
         throw Capability.RESTART.missing(type());
     }
 
-    /// Changes the size of machines. Some providers require them to be stopped. With {@link Capability#RESIZE}.
+    /// The size and price that an existing machine would get, where they depend on its region or hardware. Empty if {@link #size} and
+    /// {@link #sizes} apply to every machine.
+    ///
+    /// @throws BeltException if the machine cannot get that size
+    default Optional<SizeOffer> findResizeOffer(Machine machine, String size)
+            throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /// Changes the size of machines. Some providers require them to be stopped; one that starts them afterwards returns them active.
+    /// With {@link Capability#RESIZE}.
     default List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
         throw Capability.RESIZE.missing(type());

@@ -185,10 +185,20 @@ final class Create implements Command {
         if (plan.existing().isEmpty()) {
             return;
         }
-        MachineSize wanted = provider.size(machineOrder.request().spec().size());
+        String asked = machineOrder.request().spec().size();
+        List<Machine> others =
+                provider.list(Selection.cluster()).stream()
+                        .filter(each ->
+                                plan.existing().contains(each.name())
+                                        && !MachinePower.satisfies(provider.type(), each, asked))
+                        .toList();
+        if (others.isEmpty()) {
+            return;
+        }
+        MachineSize wanted = provider.size(asked);
         var bySize = new TreeMap<String, List<String>>();
-        for (Machine machine : provider.list(Selection.cluster())) {
-            if (plan.existing().contains(machine.name()) && !MachinePower.has(machine, wanted)) {
+        for (Machine machine : others) {
+            if (!MachinePower.has(machine, wanted)) {
                 bySize.computeIfAbsent(machine.size(), _ -> new ArrayList<>()).add(machine.name());
             }
         }

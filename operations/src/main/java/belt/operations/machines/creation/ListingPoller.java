@@ -21,6 +21,9 @@ final class ListingPoller {
     private final CreationErrors creationErrors;
     private final Set<String> lagging;
 
+    /// Names of the failed machines that were ordered again in this run.
+    private final Set<String> retried = new HashSet<>();
+
     ListingPoller(
             CreationContext context,
             Creation creation,
@@ -132,7 +135,7 @@ final class ListingPoller {
 
     /// Polls until all are active and the result of every call is known.
     ///
-    /// @return false if an existing machine has vanished
+    /// @return false if a machine has vanished or failed, and must be ordered again
     boolean awaitActive() throws InterruptedException {
         // a machine whose order was refused will not appear
         return awaitActive(item -> item.stage() != Stage.PLANNED);
@@ -144,7 +147,7 @@ final class ListingPoller {
             context.stop().check();
             ListingMatch seen = ListingMatch.take(context, creation);
             note(seen);
-            if (vanished(seen)) {
+            if (discardFailed(seen) || vanished(seen)) {
                 return false;
             }
             List<Item> waiting =
@@ -213,8 +216,36 @@ final class ListingPoller {
         Removal.remove(context, creation, seen.surplus());
     }
 
-    private static boolean isReady(Machine machine) {
-        return !machine.addresses().isEmpty() && machine.state() != MachineState.NEW;
+    private boolean isReady(Machine machine) {
+        return !machine.addresses().isEmpty()
+                && machine.state() != MachineState.NEW
+                && !(isRemote() && machine.state() == MachineState.CHANGING);
+    }
+
+    private boolean isRemote() {
+        return !context.provider().type().can(Capability.INSTANT_LIST);
+    }
+
+    /// Deletes machines that failed before they were ever active, because they may be billed and block their names. Each name gets one
+    /// more attempt.
+    ///
+    /// @return whether any must be ordered again
+    private boolean discardFailed(ListingMatch seen) throws InterruptedException {
+        List<Machine> failed =
+                seen.machines().values().stream()
+                        .filter(machine -> isRemote() && machine.state() == MachineState.FAILED)
+                        .filter(machine ->
+                                creation.find(machine.name()).filter(Item::unmade).isPresent())
+                        .toList();
+        Set<String> remaining = Removal.remove(context, creation, failed).keySet();
+        boolean again = false;
+        for (Machine machine : failed) {
+            if (!remaining.contains(machine.name()) && retried.add(machine.name())) {
+                creation.write(CreationLine.VANISHED, machine.name(), Map.of("id", machine.id()));
+                again = true;
+            }
+        }
+        return again;
     }
 
     private static BeltException givenUp(Machine machine) {

@@ -5,6 +5,7 @@ import belt.operations.Progress;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Capability;
+import belt.provider.Labels;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
@@ -70,7 +71,7 @@ public final class MachinePower {
     /// Gives machines another size; where their provider requires that, they are stopped already.
     ///
     /// @param size in the providers' spelling
-    /// @param state what they are in before it and after it
+    /// @param state their state before it, and after it unless the provider starts them
     public List<Outcome<Machine>> resize(
             Collection<Machine> machines, String size, MachineState state)
             throws InterruptedException {
@@ -87,6 +88,17 @@ public final class MachinePower {
                 || machine.provider().equals("local")
                         && machine.memoryBytes() == size.memoryBytes()
                         && machine.cpus() == size.cpus();
+    }
+
+    /// Whether a cloud machine is of the named type, was bought in its place, or has at least the given amount of memory. The answer does
+    /// not depend on the provider's current catalog.
+    public static boolean satisfies(ProviderType type, Machine machine, String size) {
+        return type.can(Capability.REGIONS)
+                && (size.equalsIgnoreCase(machine.size())
+                        || size.equalsIgnoreCase(machine.labels().get(Labels.REPLACES_SIZE))
+                        || MachineSize.findMemory(size)
+                                .filter(bytes -> machine.memoryBytes() >= bytes)
+                                .isPresent());
     }
 
     private interface Change {
@@ -112,11 +124,20 @@ public final class MachinePower {
                                 provider,
                                 wanted,
                                 change.apply(provider, group.getValue()),
-                                needed == Capability.RESTART));
+                                machine -> isFinal(machine, needed, wanted)));
             }
         }
         inventory.remember(outcomes);
         return outcomes;
+    }
+
+    /// Whether the state that a provider has returned needs no further waiting.
+    private static boolean isFinal(Machine machine, Capability operation, MachineState wanted) {
+        return switch (operation) {
+            case RESTART -> false;
+            case RESIZE -> machine.state() == wanted || machine.state() == MachineState.ACTIVE;
+            default -> machine.state() == wanted;
+        };
     }
 
     private static Map<String, List<Machine>> byProvider(Collection<Machine> machines) {

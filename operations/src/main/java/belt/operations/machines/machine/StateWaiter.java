@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Polls until machines reach the requested state: a cloud accepts a request, replies, and begins then. Without it
 /// `stop` and the record would call a running machine stopped. One listing a poll, not a call a machine.
@@ -41,17 +42,17 @@ public final class StateWaiter {
 
     /// @param wanted the state to wait for
     /// @param asked the outcomes of the requests
-    /// @param look whether to poll even machines that were in that state at the request, as after a restart
+    /// @param finished which of the returned machines need no polling
     /// @return the same, with the machines as they are now; failed where a machine did not get there in time
     List<Outcome<Machine>> await(
             MachineProvider provider,
             MachineState wanted,
             List<Outcome<Machine>> asked,
-            boolean look)
+            Predicate<Machine> finished)
             throws InterruptedException {
         var open = new HashMap<String, Machine>();
         for (Machine machine : OutcomeSummary.values(asked)) {
-            if (look || machine.state() != wanted) {
+            if (!finished.test(machine)) {
                 open.put(machine.id(), machine);
             }
         }

@@ -65,9 +65,33 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
         for (var group : byProvider.entrySet()) {
             try (MachineProvider provider = providers.open(group.getKey())) {
                 boolean live = provider.type().can(Capability.RESIZE_RUNNING);
-                MachineSize wanted = provider.size(size);
-                var prices = prices(provider, wanted, group.getValue());
+                var others = new ArrayList<Machine>();
                 for (Machine machine : group.getValue()) {
+                    SizeOffer offer = provider.findResizeOffer(machine, size).orElse(null);
+                    if (offer == null) {
+                        others.add(machine);
+                    } else if (MachinePower.has(machine, offer.size())) {
+                        same.add(machine);
+                    } else {
+                        Price before =
+                                provider.findResizeOffer(machine, machine.size())
+                                        .map(SizeOffer::price)
+                                        .orElse(null);
+                        changes.add(
+                                new Change(
+                                        machine,
+                                        offer.size(),
+                                        !live && runs(machine),
+                                        before,
+                                        offer.price()));
+                    }
+                }
+                if (others.isEmpty()) {
+                    continue;
+                }
+                MachineSize wanted = provider.size(size);
+                var prices = prices(provider, wanted, others);
+                for (Machine machine : others) {
                     if (MachinePower.has(machine, wanted)) {
                         same.add(machine);
                     } else {

@@ -12,6 +12,7 @@ import belt.provider.MachineState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -47,17 +48,49 @@ public final class ResizeRun {
         Predicate<Machine> down = each -> addresses.containsKey(each.name());
         // its certificate must name a new address
         Predicate<Machine> moved = each -> !each.addresses().equals(addresses.get(each.name()));
-        String size = group.getFirst().size().text();
+        Predicate<Machine> wasStopped =
+                among(group, change -> change.machine().state() == MachineState.STOPPED);
         return List.of(
-                steps.resize(size, MachineState.ACTIVE, down.negate()),
-                steps.resize(size, MachineState.STOPPED, down.negate()),
-                steps.power(PowerChange.STOP, "stopping", down),
-                steps.resize(size, MachineState.STOPPED, down),
+                resize(group, MachineState.ACTIVE, down.negate()),
+                resize(group, MachineState.STOPPED, down.negate()),
+                // some providers start a machine when its size has changed
+                steps.power(
+                        PowerChange.STOP,
+                        "stopping",
+                        down.or(wasStopped.and(each -> each.state() == MachineState.ACTIVE))),
+                resize(group, MachineState.STOPPED, down),
                 steps.power(PowerChange.START, "starting", down),
                 steps.recover(
                         members,
                         (_, each) -> down.test(each) && each.state() == MachineState.ACTIVE,
                         moved),
-                steps.done("is " + size, _ -> true));
+                perSize(group, (size, sized) -> steps.done("is " + size, sized)));
+    }
+
+    private RollingOperation.Step resize(
+            List<Change> group, MachineState state, Predicate<Machine> chosen) {
+        return perSize(group, (size, sized) -> steps.resize(size, state, chosen.and(sized)));
+    }
+
+    /// An amount of memory can mean a different type in each region and at each provider.
+    private static RollingOperation.Step perSize(
+            List<Change> group,
+            BiFunction<String, Predicate<Machine>, RollingOperation.Step> step) {
+        return batch -> {
+            for (String size :
+                    group.stream().map(change -> change.size().text()).distinct().toList()) {
+                step.apply(size, among(group, change -> change.size().text().equals(size)))
+                        .run(batch);
+            }
+        };
+    }
+
+    private static Predicate<Machine> among(List<Change> group, Predicate<Change> chosen) {
+        Set<String> names =
+                group.stream()
+                        .filter(chosen)
+                        .map(change -> change.machine().name())
+                        .collect(Collectors.toSet());
+        return machine -> names.contains(machine.name());
     }
 }

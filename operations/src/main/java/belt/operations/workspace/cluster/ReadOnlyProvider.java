@@ -22,6 +22,7 @@ import belt.provider.SizeOffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -62,6 +63,12 @@ record ReadOnlyProvider(MachineProvider provider, ClusterState cluster) implemen
     @Override
     public MachineSize size(String text) throws InterruptedException {
         return provider.size(text);
+    }
+
+    @Override
+    public Optional<SizeOffer> findResizeOffer(Machine machine, String size)
+            throws InterruptedException {
+        return provider.findResizeOffer(machine, size);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.NaturalOrder;
 import belt.provider.ImageOffer;
 import belt.provider.MachineSize;
 import belt.provider.Price;
@@ -10,15 +11,14 @@ import belt.provider.SizeOffer;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Locations, server types, images and prices, each read once. Thread-safe.
 final class Catalogue {
@@ -68,7 +68,8 @@ final class Catalogue {
     List<SizeOffer> sizes() throws InterruptedException {
         var offers = new ArrayList<SizeOffer>();
         for (Item type : read("server_types")) {
-            List<String> places = locations(type);
+            List<String> places =
+                    offers(type).stream().filter(Offer::available).map(Offer::region).toList();
             if (!places.isEmpty()) {
                 String priced =
                         places.contains(settings.region()) ? settings.region() : places.getFirst();
@@ -90,43 +91,53 @@ final class Catalogue {
                 type.decimal("cores").intValue());
     }
 
-    /// @param name a type's, or an amount of memory such as `4gb`: the cheapest x86 type of the region that has it
-    Item requireType(String name, String region) throws InterruptedException {
-        Matcher memory = Pattern.compile("(?i)([0-9]{1,6})([mg])b").matcher(name);
-        if (memory.matches()) {
-            long bytes =
-                    Long.parseLong(memory.group(1))
-                            << (memory.group(2).equalsIgnoreCase("m") ? 20 : 30);
-            requireZone(region);
-            return read("server_types").stream()
-                    .filter(each ->
-                            each.text("architecture").equals("x86")
-                                    && size(each).memoryBytes() >= bytes
-                                    && locations(each).contains(region))
-                    .min(
-                            Comparator.comparing(each ->
-                                    priceIn(each, region, BigDecimal.ONE)
-                                            .orElse(Price.ZERO)
-                                            .perHour()))
-                    .orElseThrow(() ->
-                            new BeltException.InvalidInput(
-                                    ProviderProblem.UNKNOWN_SIZE,
-                                    "location " + region + " has no server type with " + name));
-        }
-        return require(read("server_types"), name, ProviderProblem.UNKNOWN_SIZE, "server type");
+    Optional<Item> findType(String name) throws InterruptedException {
+        return read("server_types").stream()
+                .filter(each -> each.text("name").equalsIgnoreCase(name))
+                .findFirst();
     }
 
-    /// Where a type can be ordered, though it may be sold out.
-    List<String> locations(Item type) {
-        return type.objects("locations").stream()
-                .filter(each ->
-                        !each.has("deprecation")
-                                || Instant.from(
-                                                DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(
-                                                        each.object("deprecation")
-                                                                .text("unavailable_after")))
-                                        .isAfter(clock.instant()))
-                .map(each -> each.text("name"))
+    /// Every type in every location where it is not retired, cheapest first.
+    List<Offer> offers() throws InterruptedException {
+        var offers = new ArrayList<Offer>();
+        for (Item type : read("server_types")) {
+            offers.addAll(offers(type));
+        }
+        offers.sort(Offer.BY_PRICE);
+        return offers;
+    }
+
+    private List<Offer> offers(Item type) throws InterruptedException {
+        var offers = new ArrayList<Offer>();
+        for (Item location : type.objects("locations")) {
+            String region = location.text("name");
+            Optional<Instant> end =
+                    Optional.of(location.object("deprecation"))
+                            .filter(each -> each.has("unavailable_after"))
+                            .map(each -> each.time("unavailable_after"));
+            Optional<Price> price = findPrice(type, region);
+            if (price.isPresent() && end.map(clock.instant()::isBefore).orElse(true)) {
+                offers.add(
+                        new Offer(
+                                type,
+                                region,
+                                price.get(),
+                                !location.text("available").equals("false"),
+                                end));
+            }
+        }
+        return offers;
+    }
+
+    /// The locations that share a network zone with this one, starting with it.
+    List<String> zoneOf(String region) throws InterruptedException {
+        String zone = requireZone(region);
+        return Stream.concat(
+                        Stream.of(region),
+                        read("locations").stream()
+                                .filter(each -> each.text("network_zone").equals(zone))
+                                .map(each -> each.text("name")))
+                .distinct()
                 .toList();
     }
 
@@ -153,10 +164,27 @@ final class Catalogue {
     }
 
     List<ImageOffer> images() throws InterruptedException {
-        return read("images", "type", "system").stream()
+        return systemImages().stream()
+                .filter(each -> !each.has("deprecated"))
                 .map(each -> new ImageOffer(each.text("name"), each.text("description")))
                 .distinct()
                 .toList();
+    }
+
+    /// Includes deprecated images, which can be ordered until they are removed.
+    private List<Item> systemImages() throws InterruptedException {
+        return read("images", "type", "system", "include_deprecated", "true");
+    }
+
+    /// The oldest release of the same system that is not older than `name`, such as `debian-13` once `debian-12` has been removed.
+    Optional<Item> findImageOrSuccessor(String name, Item type) throws InterruptedException {
+        String releases = Pattern.quote(name.replaceFirst("-[0-9.]+$", "")) + "-[0-9.]+";
+        return systemImages().stream()
+                .filter(each -> each.text("architecture").equals(type.text("architecture")))
+                .filter(each ->
+                        each.text("name").matches(releases)
+                                && NaturalOrder.INSTANCE.compare(each.text("name"), name) >= 0)
+                .min(Comparator.comparing(each -> each.text("name"), NaturalOrder.INSTANCE));
     }
 
     /// An image has one name for all architectures, and an id for each.
@@ -167,7 +195,7 @@ final class Catalogue {
             candidates =
                     word.matches("[0-9]{1,18}")
                             ? List.of(api.get("/images/" + word).object("image"))
-                            : read("images", "type", "system");
+                            : systemImages();
         } catch (BeltException.NotFound _) {
             candidates = List.of();
         }

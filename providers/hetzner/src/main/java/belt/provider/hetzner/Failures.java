@@ -29,6 +29,8 @@ final class Failures {
                                     "a limit of the project at Hetzner is reached");
                     case "resource_unavailable", "placement_error", "maintenance" ->
                             new BeltException.Refused(HetznerProblem.SOLD_OUT, what);
+                    case "placement_group_member_limit_reached" ->
+                            new BeltException.Refused(HetznerProblem.GROUP_FULL, what);
                     case "uniqueness_error" ->
                             new BeltException.Conflict(HetznerProblem.NAME_TAKEN, what);
                     case "conflict", "locked", "resource_in_use" ->
@@ -44,5 +46,24 @@ final class Failures {
                                                     HetznerProblem.REFUSED, what);
                 };
         return error.has("message") ? failure.withDetail(error.text("message")) : failure;
+    }
+
+    /// The error of an action that Hetzner had accepted.
+    static BeltException ofAction(Item action) {
+        BeltException mapped = of(action.text("command"), 0, action.object("error"));
+        return mapped instanceof BeltException.Refused
+                ? mapped
+                : new BeltException.OperationFailed(HetznerProblem.ACTION_FAILED, describe(action));
+    }
+
+    static String describe(Item action) {
+        Item error = action.object("error");
+        return "Hetzner's action "
+                + action.text("command")
+                + " failed: "
+                + error.text("message")
+                + " ("
+                + error.text("code")
+                + ")";
     }
 }

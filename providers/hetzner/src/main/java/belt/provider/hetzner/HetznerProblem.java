@@ -7,6 +7,8 @@ enum HetznerProblem implements ProblemCode {
     REFUSED("hetzner.refused", "Change the value that the message names"),
     BUSY("hetzner.busy", "Run the command again when the other action has ended"),
     SOLD_OUT("hetzner.sold-out", "Choose another size or region, or run belt resume later"),
+    GROUP_FULL("hetzner.placement-group-full", "Run belt rollback, then order the machines again"),
+    PRICE_CHANGED("hetzner.price-changed", "Run belt rollback, then order the machines again"),
     NAME_TAKEN("hetzner.name-taken", "Choose another name, or remove that server at Hetzner"),
     ACTION_FAILED(
             "hetzner.action-failed",

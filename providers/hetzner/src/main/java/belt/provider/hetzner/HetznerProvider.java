@@ -24,6 +24,7 @@ import belt.provider.SizeOffer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,6 +37,8 @@ final class HetznerProvider extends CloudProvider {
     private final Api api;
     private final Catalogue catalogue;
     private final Servers servers;
+    private final TypeSelector types;
+    private final ServerOrders orders;
     private final Planner planner;
     private final ServerActions actions;
     private final Firewalls firewalls;
@@ -46,8 +49,10 @@ final class HetznerProvider extends CloudProvider {
         this.names = new Names(context.cluster());
         this.api = new Api(settings, token, context.around());
         this.catalogue = new Catalogue(api, settings, context.around().clock());
-        this.servers = new Servers(api, catalogue, names, context.around());
-        this.planner = new Planner(context, settings, api, catalogue, servers, names);
+        this.servers = new Servers(api, catalogue, context.around());
+        this.types = new TypeSelector(catalogue, settings);
+        this.orders = new ServerOrders(api, types, names);
+        this.planner = new Planner(context, settings, api, catalogue, types, servers, names);
         this.actions = new ServerActions(context, api, servers);
         this.firewalls = new Firewalls(api, names);
     }
@@ -88,7 +93,20 @@ final class HetznerProvider extends CloudProvider {
 
     @Override
     public MachineSize size(String text) throws InterruptedException {
-        return Catalogue.size(catalogue.requireType(text, settings.region()));
+        return Catalogue.size(types.requireType(text));
+    }
+
+    @Override
+    public Optional<SizeOffer> findResizeOffer(Machine machine, String size)
+            throws InterruptedException {
+        Item server = actions.require(machine);
+        Item wanted = types.forResize(size, server);
+        return Optional.of(
+                new SizeOffer(
+                        Catalogue.size(wanted),
+                        server.decimal("primary_disk_size").longValue() << 30,
+                        catalogue.findPrice(wanted, machine.region()).orElse(null),
+                        List.of(machine.region())));
     }
 
     @Override
@@ -110,7 +128,7 @@ final class HetznerProvider extends CloudProvider {
     @Override
     public List<Outcome<Machine>> create(Batch batch, Consumer<Machine> onState)
             throws InterruptedException {
-        Machine made = servers.create(batch, batch.names().getFirst());
+        Machine made = servers.machine(orders.create(batch));
         onState.accept(made);
         return Answers.ofCreate(batch, List.of(made), "Hetzner");
     }

@@ -1,6 +1,8 @@
 package belt.provider.hetzner;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,10 @@ record Item(Map<?, ?> members) {
         } catch (NumberFormatException _) {
             return BigDecimal.ZERO;
         }
+    }
+
+    Instant time(String name) {
+        return OffsetDateTime.parse(text(name)).toInstant();
     }
 
     long id() {

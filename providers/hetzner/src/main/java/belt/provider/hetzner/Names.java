@@ -18,6 +18,9 @@ record Names(String cluster) {
     static final String MACHINE = "belt/machine";
     static final String MANAGER = "belt/manager";
 
+    /// Marks servers whose creation counts as failed without a start and a private address. Earlier versions accepted such servers.
+    static final String CHECKED = "belt/checked";
+
     private static final int MAX_LENGTH = 63;
     private static final String HEX = "hex-";
     private static final Pattern PLAIN = Pattern.compile("([a-zA-Z0-9]([\\w.-]*[a-zA-Z0-9])?)?");

@@ -6,16 +6,21 @@ import belt.core.Words;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
+import belt.provider.Labels;
 import belt.provider.Machine;
+import belt.provider.MachineSize;
 import belt.provider.MachineSpec;
+import belt.provider.Price;
 import belt.provider.ProviderContext;
-import belt.provider.ProviderProblem;
 import belt.provider.Site;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,10 +35,11 @@ record Planner(
         Settings settings,
         Api api,
         Catalogue catalogue,
+        TypeSelector types,
         Servers servers,
         Names names) {
     /// Keys of a batch's resolved values: locations to try next, the first address of its network, and its placement group.
-    static final String ELSEWHERE = "elsewhere";
+    static final String ELSEWHERE = MachineSpec.FALLBACK_REGIONS;
 
     private static final String NETWORK = "network";
     private static final String GROUP = "group";
@@ -46,8 +52,11 @@ record Planner(
 
     private static final int TOGETHER = 8;
 
-    /// Servers in a placement group.
-    private static final int GROUP_SIZE = 10;
+    /// The label of a server that got the successor of a removed image. The value is the removed image.
+    private static final String REPLACES_IMAGE = "belt.replaces-image";
+
+    /// What the servers of one requested region get.
+    private record Choice(MachineSpec spec, Price price, CreatePlan.Platform platform) {}
 
     private record Place(String region, PrivateNetwork network) {}
 
@@ -55,13 +64,9 @@ record Planner(
         MachineSpec asked = request.spec();
         request.names().forEach(names::server);
         Names.encode(asked.labels());
-        Item type =
-                catalogue.requireType(
-                        or(asked.size(), settings.size()), regions(request).getFirst());
-        Item image = catalogue.requireImage(or(asked.image(), settings.image()), type);
         MachineSpec spec =
-                asked.withSize(type.text("name"))
-                        .withImage(image.text("id"))
+                asked.withSize(or(asked.size(), settings.size()))
+                        .withImage(or(asked.image(), settings.image()))
                         .withUserData(or(asked.userData(), settings.userData()));
         int bytes = spec.userData().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > HetznerType.USER_DATA_BYTES) {
@@ -72,62 +77,127 @@ record Planner(
                             + " bytes, Hetzner takes "
                             + HetznerType.USER_DATA_BYTES);
         }
-        List<String> offering = catalogue.locations(type);
-        for (String region : regions(request)) {
-            catalogue.requireZone(region);
-            if (!offering.contains(region)) {
-                throw new BeltException.InvalidInput(
-                                ProviderProblem.UNKNOWN_SIZE,
-                                "location " + region + " has no server type " + spec.size())
-                        .withDetail(
-                                offering.isEmpty()
-                                        ? "no location has it any more"
-                                        : "it is in " + String.join(", ", offering));
-            }
-        }
-        List<Machine> there = servers.machines(names.selector());
+        List<Item> listed = servers.select(names.selector());
+        List<Machine> there = servers.machines(listed);
         Map<String, Place> places = places(request, there);
-        var groups = new HashMap<String, Integer>();
-        there.forEach(each -> groups.merge(stem(each.name()), 1, Integer::sum));
+        var notes = new LinkedHashSet<String>();
+        var groups = new PlacementGroups(request, api.all("placement_groups"), there, names, notes);
+        var choices = new LinkedHashMap<String, Choice>();
         var batches = new ArrayList<Batch>();
         for (Map.Entry<String, Place> each : places.entrySet()) {
             Place place = each.getValue();
-            var resolved =
-                    new HashMap<>(
-                            Map.of(
-                                    NETWORK,
-                                    place.network().first(),
-                                    ELSEWHERE,
-                                    elsewhere(place, offering)));
-            // a small group is the managers, or servers that stand in for each other
-            if (request.names().size() <= GROUP_SIZE
-                    && groups.merge(stem(each.getKey()), 1, Integer::sum) <= GROUP_SIZE) {
-                resolved.put(GROUP, stem(each.getKey()));
+            Choice choice = choices.get(place.region());
+            if (choice == null) {
+                choice = choose(spec, place.region(), listed, notes);
+                choices.put(place.region(), choice);
             }
+            var resolved = new HashMap<>(choice.spec().resolved());
+            resolved.put(NETWORK, place.network().first());
+            groups.assign(each.getKey()).ifPresent(group -> resolved.put(GROUP, group));
             batches.add(
                     Batch.of(
                             List.of(each.getKey()),
-                            spec.withRegion(place.region()).withResolved(resolved),
-                            catalogue.findPrice(type, place.region()).orElse(null)));
+                            choice.spec().withResolved(resolved),
+                            choice.price()));
         }
+        notes.addAll(notes(places.values()));
         Set<String> existing =
                 request.names().stream()
                         .filter(name -> !places.containsKey(name))
                         .collect(Collectors.toSet());
-        var platform =
-                new CreatePlan.Platform(
-                        type.text("architecture").equals("arm") ? "arm64" : "x86_64",
-                        or(image.text("name"), image.text("id")));
         return new CreatePlan(
                 batches,
                 existing,
                 Math.min(TOGETHER, context.parallel()),
-                notes(places.values()),
-                Optional.of(platform));
+                List.copyOf(notes),
+                choices.values().stream().map(Choice::platform).findFirst());
     }
 
-    private static String stem(String name) {
-        return name.replaceFirst("[-.]?[0-9]+$", "");
+    /// Resolves type, location and image, with a note for each that is not literally what was asked for.
+    private Choice choose(MachineSpec asked, String region, List<Item> listed, Set<String> notes)
+            throws InterruptedException {
+        Offer offer = types.forOrder(asked.size(), region, listed);
+        var labels = new HashMap<>(asked.labels());
+        if (MachineSize.findMemory(asked.size()).isPresent()) {
+            notes.add(
+                    "size "
+                            + asked.size()
+                            + " is "
+                            + offer.name()
+                            + " in "
+                            + offer.region()
+                            + ", the cheapest available type with enough memory");
+        } else if (!offer.name().equalsIgnoreCase(asked.size())) {
+            notes.add("Hetzner has retired " + asked.size() + ": new machines are " + offer.name());
+            labels.put(Labels.REPLACES_SIZE, asked.size());
+        }
+        if (!offer.region().equals(region)) {
+            notes.add(
+                    offer.name()
+                            + " is not available in "
+                            + region
+                            + ": new machines are in "
+                            + offer.region()
+                            + ", in the same network zone");
+        }
+        offer.end()
+                .ifPresent(end ->
+                        notes.add(
+                                "Hetzner stops selling "
+                                        + offer.name()
+                                        + " in "
+                                        + offer.region()
+                                        + " on "
+                                        + LocalDate.ofInstant(end, ZoneOffset.UTC)));
+
+        Optional<Item> release =
+                mayReplace(asked.image(), listed)
+                        ? catalogue.findImageOrSuccessor(asked.image(), offer.type())
+                        : Optional.empty();
+        Item image =
+                release.isPresent()
+                        ? release.get()
+                        : catalogue.requireImage(asked.image(), offer.type());
+        String imageName = or(image.text("name"), image.text("id"));
+        if (release.isPresent() && !imageName.equals(asked.image())) {
+            notes.add(
+                    "Hetzner has no image "
+                            + asked.image()
+                            + " any more: new machines get "
+                            + imageName);
+            labels.put(REPLACES_IMAGE, asked.image());
+        }
+        if (image.has("deprecated")) {
+            notes.add("Hetzner has deprecated the image " + imageName + " and will remove it");
+        }
+
+        String elsewhere =
+                types.offers(offer.name(), types.locations(region)).stream()
+                        .filter(each ->
+                                !each.region().equals(offer.region())
+                                        && each.costsAtMost(offer.price()))
+                        .map(Offer::region)
+                        .collect(Collectors.joining(","));
+        return new Choice(
+                asked.withSize(offer.name())
+                        .withRegion(offer.region())
+                        .withImage(image.text("id"))
+                        .withLabels(labels)
+                        .withResolved(Map.of(ELSEWHERE, elsewhere)),
+                offer.price(),
+                new CreatePlan.Platform(
+                        offer.type().text("architecture").equals("arm") ? "arm64" : "x86_64",
+                        imageName));
+    }
+
+    /// Only the default image and those that the cluster may be using get a successor. A server can lose the record of a removed image.
+    private static boolean mayReplace(String image, List<Item> listed) {
+        return image.equals(Settings.DEFAULT_IMAGE)
+                || listed.stream()
+                        .anyMatch(each ->
+                                !each.has("image")
+                                        || image.equals(each.object("image").text("name"))
+                                        || image.equals(each.labels().get(REPLACES_IMAGE)));
     }
 
     private static String or(String asked, String usual) {
@@ -163,17 +233,6 @@ record Planner(
             }
         }
         return places;
-    }
-
-    private String elsewhere(Place place, List<String> offering) throws InterruptedException {
-        var others = new ArrayList<String>();
-        for (String region : settings.stays() ? List.<String>of() : offering) {
-            if (!region.equals(place.region())
-                    && catalogue.requireZone(region).equals(place.network().zone())) {
-                others.add(region);
-            }
-        }
-        return String.join(",", others);
     }
 
     private List<String> notes(Collection<Place> places) throws InterruptedException {

@@ -101,8 +101,34 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                 "Hetzner has no server " + machine.id() + " for " + machine.name());
     }
 
-    private void act(Item server, String action, Map<String, ?> body) throws InterruptedException {
-        api.call("POST", "/servers/" + server.id() + "/actions/" + action, body);
+    Item require(Machine machine) throws InterruptedException {
+        return look(List.of(machine)).values().stream()
+                .findFirst()
+                .orElseThrow(() -> gone(machine));
+    }
+
+    private Item act(Item server, String action, Map<String, ?> body) throws InterruptedException {
+        return api.call("POST", "/servers/" + server.id() + "/actions/" + action, body)
+                .object("action");
+    }
+
+    /// Waits for an action to end, and throws its error.
+    private void complete(Item begun) throws InterruptedException {
+        Instant end = context.around().clock().instant().plus(context.timeout());
+        Item action = begun;
+        while (action.text("status").equals("running")) {
+            String what = "Hetzner's action " + action.text("command");
+            if (!context.around().clock().instant().isBefore(end)) {
+                throw new BeltException.OperationFailed(
+                        HetznerProblem.ACTION_FAILED,
+                        what + " is still running after " + context.timeout().toSeconds() + " s");
+            }
+            context.around().waiting().pause(POLL, what);
+            action = api.get("/actions/" + action.id()).object("action");
+        }
+        if (action.has("error")) {
+            throw Failures.ofAction(action);
+        }
     }
 
     private Action unless(String status, String action) {
@@ -225,7 +251,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
         return Answers.updated(stopped, start(Answers.succeeded(stopped)));
     }
 
-    /// The disk keeps its size, so that the way back stays open.
+    /// The disk keeps its size, so that the way back stays open. Hetzner starts the server afterwards.
     @Override
     public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
@@ -237,10 +263,15 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                         false,
                         server -> {
                             if (!fits.test(server)) {
-                                act(
-                                        server,
-                                        "change_type",
-                                        Map.of("server_type", type, "upgrade_disk", false));
+                                complete(
+                                        act(
+                                                server,
+                                                "change_type",
+                                                Map.of(
+                                                        "server_type",
+                                                        type,
+                                                        "upgrade_disk",
+                                                        false)));
                             }
                         }),
                 fits.and(is("off").or(is("running"))),

@@ -1,39 +1,32 @@
 package belt.provider.hetzner;
 
-import belt.core.BeltException;
-import belt.provider.Batch;
 import belt.provider.Machine;
 import belt.provider.MachineBuilder;
 import belt.provider.MachineNetwork;
-import belt.provider.MachineSpec;
-import belt.provider.MachineState;
 import belt.provider.Price;
 import belt.provider.Surroundings;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Lists and creates servers. Thread-safe.
+/// Lists servers. Thread-safe.
 final class Servers {
     /// Between two listings, for each page of the last one: waiting for thousands of machines then takes half of the budget's refill.
     private static final Duration PER_PAGE = Duration.ofSeconds(2);
 
     private final Api api;
     private final Catalogue catalogue;
-    private final Names names;
+    private final ServerStates states;
     private final Surroundings around;
     private volatile Instant nextListing = Instant.MIN;
 
-    Servers(Api api, Catalogue catalogue, Names names, Surroundings around) {
+    Servers(Api api, Catalogue catalogue, Surroundings around) {
         this.api = api;
         this.catalogue = catalogue;
-        this.names = names;
+        this.states = new ServerStates(api, around.clock());
         this.around = around;
     }
 
@@ -56,8 +49,12 @@ final class Servers {
     }
 
     List<Machine> machines(String selector) throws InterruptedException {
+        return machines(select(selector));
+    }
+
+    List<Machine> machines(List<Item> servers) throws InterruptedException {
         var machines = new ArrayList<Machine>();
-        for (Item server : select(selector)) {
+        for (Item server : servers) {
             machines.add(machine(server));
         }
         return machines;
@@ -73,6 +70,8 @@ final class Servers {
                         .filter(each -> PrivateNetwork.of(each).isPresent())
                         .findFirst()
                         .orElse("");
+        // Hetzner assigns a /64, and its images configure the first address
+        String ipv6 = server.object("public_net").object("ipv6").text("ip").replace("::/64", "::1");
         Item image = server.object("image");
         MachineBuilder machine =
                 Machine.named(
@@ -84,13 +83,12 @@ final class Servers {
                         .size(Catalogue.size(server.object("server_type")))
                         .image(image.has("name") ? image.text("name") : image.text("id"))
                         .addresses(
-                                Stream.of(address, inside).filter(each -> !each.isEmpty()).toList())
+                                Stream.of(address, inside, ipv6)
+                                        .filter(each -> !each.isEmpty())
+                                        .toList())
                         .ssh("root", 22, null)
                         .labels(Names.decode(labels))
-                        .createdAt(
-                                Instant.from(
-                                        DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(
-                                                server.text("created"))))
+                        .createdAt(server.time("created"))
                         .batch(labels.getOrDefault(Names.BATCH, ""))
                         .pricePerHour(
                                 catalogue
@@ -104,105 +102,6 @@ final class Servers {
                                                 .orElse("hetzner/" + server.text("id")),
                                         inside.isEmpty() ? address : inside,
                                         address));
-        String status = server.text("status");
-        // a new server gets its private address after it is listed, and is off until then
-        boolean young =
-                machine.build()
-                        .createdAt()
-                        .plus(Duration.ofMinutes(5))
-                        .isAfter(around.clock().instant());
-        return (switch (status) {
-                    case "running" ->
-                            machine.state(
-                                    young && inside.isEmpty()
-                                            ? MachineState.NEW
-                                            : MachineState.ACTIVE);
-                    case "off" ->
-                            young && inside.isEmpty()
-                                    ? machine.state(MachineState.NEW)
-                                    : machine.state(
-                                            MachineState.STOPPED,
-                                            "it is off, and Hetzner still charges for it");
-                    case "initializing" -> machine.state(MachineState.NEW);
-                    default -> machine.state(MachineState.CHANGING, status);
-                })
-                .build();
-    }
-
-    /// Makes the batch's only machine, or finds it: its name is unique. Tries other locations if its own is sold out.
-    Machine create(Batch batch, String machine) throws InterruptedException {
-        MachineSpec spec = batch.spec();
-        List<String> places =
-                Stream.concat(
-                                Stream.of(spec.region()),
-                                Stream.of(
-                                                spec.resolved()
-                                                        .getOrDefault(Planner.ELSEWHERE, "")
-                                                        .split(","))
-                                        .filter(each -> !each.isEmpty()))
-                        .toList();
-        String said = "";
-        for (String place : places) {
-            try {
-                return machine(
-                        api.call("POST", "/servers", body(batch, machine, place)).object("server"));
-            } catch (BeltException e) {
-                if (e.code() == HetznerProblem.NAME_TAKEN) {
-                    return madeBefore(batch, machine);
-                }
-                if (e.code() != HetznerProblem.SOLD_OUT) {
-                    throw e;
-                }
-                said = e.detail().orElse("");
-            }
-        }
-        var soldOut =
-                new BeltException.Refused(
-                        HetznerProblem.SOLD_OUT,
-                        "Hetzner has no " + spec.size() + " left in " + String.join(", ", places));
-        throw said.isEmpty() ? soldOut : soldOut.withDetail(said);
-    }
-
-    private Map<String, Object> body(Batch batch, String machine, String place) {
-        MachineSpec spec = batch.spec();
-        var labels = new TreeMap<>(Names.encode(spec.labels()));
-        labels.putAll(names.own());
-        labels.putAll(Map.of(Names.BATCH, batch.id(), Names.MACHINE, machine));
-        var body =
-                new TreeMap<String, Object>(
-                        Map.of(
-                                "name",
-                                names.server(machine),
-                                "server_type",
-                                spec.size(),
-                                "image",
-                                spec.image(),
-                                "location",
-                                place,
-                                "labels",
-                                labels));
-        Optional.ofNullable(spec.resolved().get(Planner.KEY))
-                .ifPresent(key -> body.put("ssh_keys", List.of(key)));
-        Optional.ofNullable(spec.resolved().get(Planner.NETWORK_ID))
-                .ifPresent(id -> body.put("networks", List.of(Long.valueOf(id))));
-        Optional.ofNullable(spec.resolved().get(Planner.GROUP_ID))
-                .ifPresent(id -> body.put("placement_group", Long.valueOf(id)));
-        if (!spec.userData().isEmpty()) {
-            body.put("user_data", spec.userData());
-        }
-        return body;
-    }
-
-    private Machine madeBefore(Batch batch, String machine) throws InterruptedException {
-        String name = names.server(machine);
-        return machine(
-                api.all("servers", "name", name).stream()
-                        .filter(each -> batch.id().equals(each.labels().get(Names.BATCH)))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new BeltException.Conflict(
-                                        HetznerProblem.NAME_TAKEN,
-                                        "the project at Hetzner has another server called "
-                                                + name)));
+        return states.withState(machine, server, !inside.isEmpty()).build();
     }
 }

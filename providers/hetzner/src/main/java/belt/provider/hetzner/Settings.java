@@ -23,6 +23,7 @@ record Settings(
         String userData,
         BigDecimal dollarsPerEuro) {
     static final URI VENDOR = URI.create("https://api.hetzner.cloud/v1");
+    static final String DEFAULT_IMAGE = "debian-13";
     static final String TOKEN = "api-token";
 
     static final List<ProviderOption> OPTIONS =
@@ -34,9 +35,10 @@ record Settings(
                             .usually(VENDOR.toString()),
                     ProviderOptions.CA_BUNDLE,
                     ProviderOption.of("region", "location").usually("fsn1"),
-                    ProviderOption.of("size", "server type where none is given").usually("cx23"),
+                    ProviderOption.of("size", "server type or memory where no size is given")
+                            .usually("2gb"),
                     ProviderOption.of("image", "image: its name, or the id of a snapshot")
-                            .usually("debian-12"),
+                            .usually(DEFAULT_IMAGE),
                     ProviderOption.of(
                             "exact-region",
                             "fail when the location is sold out, instead of taking another of its zone"),

@@ -402,7 +402,7 @@ public final class FakeHetzner implements VendorAccount, AutoCloseable {
                         action(
                                 path[4].equals("poweron") ? "start_server" : path[4],
                                 Long.parseLong(id),
-                                now,
+                                path[4].equals("change_type") ? now.plus(servers.delay) : now,
                                 ""));
             }
             default -> throw Refusal.notFound(call);
