@@ -5,6 +5,7 @@ import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
@@ -60,6 +61,7 @@ import belt.cli.term.Io;
 import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
+import belt.operations.machines.firewall.FirewallProblem;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.History;
@@ -78,6 +80,7 @@ public final class Belt {
     private final Interrupts interrupts;
     private Style style = Style.PLAIN;
     private boolean recorded;
+    private Optional<LockoutWatch> watch = Optional.empty();
     private Runnable endEcho = () -> {};
     private ToIntFunction<BeltException> exits = Exit::of;
 
@@ -102,6 +105,9 @@ public final class Belt {
         Instant begun = io.clock().instant();
         int exit = belt.delivered(belt.guarded(words));
         belt.endEcho.run();
+        if (exit != Exit.DONE && belt.interrupts.exitCode() == 0) {
+            belt.watch.flatMap(LockoutWatch::offerFix).ifPresent(fix -> run(fix, io, tree));
+        }
         io.err().flush();
         if (belt.recorded) {
             var history =
@@ -227,13 +233,7 @@ public final class Belt {
         sayUseless(call);
         int exit;
         try (call) {
-            if (spec.group() != Spec.Group.BELT && spec.group() != Spec.Group.START) {
-                refresh(call);
-            }
-            exit =
-                    call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
-                            ? new Watching(command, call).run()
-                            : command.run(call);
+            exit = execute(command, call);
         } finally {
             call.out().endResults();
         }
@@ -243,6 +243,30 @@ public final class Belt {
             return interrupted();
         }
         return exit == Exit.DONE && pending && call.has(Globals.EXIT_CODE) ? Exit.CHANGES : exit;
+    }
+
+    private int execute(Command command, Call call) throws InterruptedException {
+        Spec spec = call.spec();
+        LockoutWatch lockout = LockoutWatch.of(call);
+        watch = Optional.of(lockout);
+        if (spec.group() != Spec.Group.BELT && spec.group() != Spec.Group.START) {
+            if (!spec.name().startsWith("firewall ")) {
+                lockout.start();
+            }
+            refresh(call);
+        }
+        try {
+            return call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
+                    ? new Watching(command, call).run()
+                    : command.run(call);
+        } catch (BeltException.Unreachable e) {
+            if (e.code() != FirewallProblem.LOCKED_OUT) {
+                lockout.await()
+                        .ifPresent(
+                                found -> e.withDetail(found.message()).withRemedy(found.remedy()));
+            }
+            throw e;
+        }
     }
 
     /// Lets the command see what other operators did to the machines of the cluster in use.

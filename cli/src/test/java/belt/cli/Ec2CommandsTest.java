@@ -262,8 +262,8 @@ class Ec2CommandsTest {
             run.belt(0, "firewall", "plan", "--admin-cidr", "203.0.113.7");
             assertThat(run.out)
                     .containsOnlyOnce("PROVIDER")
-                    .containsPattern("add\\s+tcp 22\\s.*\\saws\n")
-                    .containsPattern("add\\s+tcp 22\\s.*\\sdigitalocean\n");
+                    .containsPattern("add\\s+tcp 22\\s.*\\saws\\s")
+                    .containsPattern("add\\s+tcp 22\\s.*\\sdigitalocean\\s");
         }
     }
 

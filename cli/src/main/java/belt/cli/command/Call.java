@@ -142,7 +142,7 @@ public record Call(
 
     /// The folder `.belt/` that belongs to the working directory.
     public Workspace workspace() {
-        return Workspace.find(io.directory(), access());
+        return io.environment().workspace(access());
     }
 
     /// The cluster to work on: `--context`, else the one in use.

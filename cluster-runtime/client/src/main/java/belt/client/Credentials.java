@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -52,9 +53,25 @@ public final class Credentials {
     /// @param cert the operator's certificate
     /// @param privateKey its key, in the form PKCS#8 or, of an RSA key, PKCS#1
     public static Credentials read(Path ca, Path cert, Path privateKey) {
+        return load(ca, cert, () -> key(Files.readString(privateKey), privateKey.toString()));
+    }
+
+    /// The certificates of a folder, with a key that is only in memory.
+    public static Credentials read(Path folder, Secret keyPem) {
+        return load(
+                folder.resolve("ca.pem"),
+                folder.resolve("cert.pem"),
+                () -> key(keyPem.reveal(), "the credential"));
+    }
+
+    private interface KeySource {
+        PrivateKey read() throws IOException, GeneralSecurityException;
+    }
+
+    private static Credentials load(Path ca, Path cert, KeySource privateKey) {
         try {
             List<X509Certificate> own = certificates(cert);
-            PrivateKey key = key(privateKey);
+            PrivateKey key = privateKey.read();
             List<X509Certificate> roots = certificates(ca);
             var context = SSLContext.getInstance("TLSv1.3");
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -118,14 +135,13 @@ public final class Credentials {
         }
     }
 
-    private static PrivateKey key(Path file) throws IOException, GeneralSecurityException {
-        String pem = Files.readString(file);
+    private static PrivateKey key(String pem, String origin) throws GeneralSecurityException {
         byte[] der = der(pem, "PRIVATE KEY");
         if (der.length == 0) {
             der = inPkcs8(der(pem, "RSA PRIVATE KEY"));
         }
         if (der.length == 0) {
-            throw new IllegalArgumentException(file + " holds no key in PKCS#8 form");
+            throw new IllegalArgumentException(origin + " holds no key in PKCS#8 form");
         }
         try {
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));

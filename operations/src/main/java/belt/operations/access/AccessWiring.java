@@ -5,6 +5,7 @@ import belt.model.group.GroupLabels;
 import belt.operations.access.api.ApiClients;
 import belt.operations.access.api.ApiWaits;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.BlockedWorkers;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.access.api.OperatorCertificate;
 import belt.operations.access.api.Polling;
@@ -30,6 +31,7 @@ import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.PipelineCredential;
 import belt.provision.ssh.Patience;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,7 +77,17 @@ public final class AccessWiring {
     private Apis newApis(boolean needsEach) {
         var clients =
                 new ApiClients(
-                        new OperatorCertificate(context.cluster(), context.environment().clock()),
+                        new OperatorCertificate(
+                                context.cluster(),
+                                context.environment().clock(),
+                                context.environment()
+                                        .findCredential()
+                                        .map(PipelineCredential::key)),
+                        new BlockedWorkers(
+                                context.environment().findCredential().isPresent()
+                                        ? ManagerFinder.knownManagers(context.cluster())
+                                        : List.of(),
+                                context.environment().clock()),
                         routes(),
                         workspace.stoppedMachines(),
                         new ApiWaits(

@@ -7,7 +7,10 @@ import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.KeptRules;
+import belt.operations.machines.firewall.LockoutCheck;
 import belt.operations.machines.firewall.ManagerRules;
+import belt.operations.machines.firewall.OperatorRanges;
+import belt.operations.machines.firewall.RangeRequest;
 import belt.operations.machines.firewall.SiteRules;
 import belt.operations.machines.machine.AfterCreation;
 import belt.operations.machines.machine.CreationOperations;
@@ -86,11 +89,33 @@ public final class MachinesWiring {
 
     public ClusterFirewall firewall(
             MachineProvider provider,
-            List<String> operators,
+            RangeRequest request,
             Optional<List<PortRange>> published,
             Optional<List<NodeSummary>> nodes) {
         return new ClusterFirewall(
-                context.cluster(), keptRules(), siteRules(), provider, operators, published, nodes);
+                context.cluster(),
+                keptRules(),
+                siteRules(),
+                provider,
+                operatorRanges(),
+                request,
+                published,
+                nodes);
+    }
+
+    public OperatorRanges operatorRanges() {
+        return new OperatorRanges(
+                context.cluster(), workspace.providers(), keptRules(), context.out());
+    }
+
+    public LockoutCheck lockoutCheck() {
+        return new LockoutCheck(
+                context.cluster(),
+                workspace.providers(),
+                operatorRanges(),
+                machine -> operatorAddress().findTowards(machine),
+                context.environment(),
+                context.out());
     }
 
     public OperatorAddress operatorAddress() {

@@ -46,11 +46,7 @@ public final class ClusterRules {
             Collection<Integer> sshPorts,
             Collection<Integer> published) {
         var rules = new ArrayList<FirewallRule>();
-        for (String range : operators) {
-            var operator = new Source.Range(range);
-            sshPorts.forEach(port -> rules.add(toAll(Protocol.TCP, port, operator, "log in")));
-            rules.add(toAll(Protocol.TCP, API, operator, "the Docker API"));
-        }
+        operators.forEach(range -> rules.addAll(admin(range, sshPorts)));
         var members = new Source.Cluster(Members.ALL);
         rules.add(toManagers(API, members, "requests that the leader answers"));
         rules.add(toManagers(CLUSTER, members, "joining, nodes' sessions"));
@@ -68,6 +64,20 @@ public final class ClusterRules {
             rules.add(toAll(Protocol.TCP, port, new Source.Range("::/0"), "published"));
         }
         return rules;
+    }
+
+    /// The rules that open SSH and the API of all machines to a range.
+    public static List<FirewallRule> admin(String range, Collection<Integer> sshPorts) {
+        var from = new Source.Range(range);
+        var rules = new ArrayList<FirewallRule>();
+        sshPorts.forEach(port -> rules.add(toAll(Protocol.TCP, port, from, "log in")));
+        rules.add(toAll(Protocol.TCP, API, from, "the Docker API"));
+        return rules;
+    }
+
+    /// The rule that opens only the managers' API to a range.
+    public static FirewallRule managerApi(String range) {
+        return toManagers(API, new Source.Range(range), "the Docker API");
     }
 
     /// The rules that open ports to everybody.
@@ -132,11 +142,21 @@ public final class ClusterRules {
 
     /// The address ranges that a firewall admits to the API of all machines.
     public static List<String> operators(Collection<FirewallRule> rules) {
+        return apiSources(rules, Members.ALL);
+    }
+
+    /// The address ranges that a firewall admits to the managers' API.
+    public static List<String> apiClients(Collection<FirewallRule> rules) {
+        return apiSources(rules, Members.MANAGERS);
+    }
+
+    private static List<String> apiSources(Collection<FirewallRule> rules, Members to) {
         var ranges = new ArrayList<String>();
         for (FirewallRule rule : rules) {
             if (rule.from() instanceof Source.Range(var cidr)
                     && cidr.contains("/")
-                    && rule.admitsTheSame(toAll(Protocol.TCP, API, rule.from(), ""))) {
+                    && rule.admitsTheSame(
+                            new FirewallRule(Protocol.TCP, API, API, to, rule.from(), ""))) {
                 ranges.add(cidr);
             }
         }

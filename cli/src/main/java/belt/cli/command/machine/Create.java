@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
+import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
@@ -144,6 +145,9 @@ final class Create implements Command {
             ProviderType type,
             AfterCreation.Policy policy)
             throws InterruptedException {
+        if (!call.has(bare)) {
+            LockoutWatch.of(call).requireAccess(clusterContext.cluster());
+        }
         HostRequirements needs = HostRequirements.of(type);
         new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(type);
         new MachinesWiring(call.invocation()).hostSetup().ensurePackages(needs);

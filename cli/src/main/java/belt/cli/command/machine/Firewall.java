@@ -15,19 +15,23 @@ import belt.operations.access.api.Apis;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.FirewallChange;
-import belt.operations.machines.machine.AddressRange;
-import belt.operations.machines.machine.OperatorAddress;
+import belt.operations.machines.firewall.Lockout;
+import belt.operations.machines.firewall.RangeRequest;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
 import belt.provider.Capability;
+import belt.provider.FirewallPlan;
+import belt.provider.FirewallRule;
 import belt.provider.MachineProvider;
 import belt.provider.PortRange;
 import belt.provider.ProviderType;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,11 +42,11 @@ import java.util.stream.Stream;
 final class Firewall implements Command {
     private static final String NONE = "none";
 
+    /// How long a provider may take to enforce a new rule.
+    private static final Duration PROPAGATION = Duration.ofSeconds(30);
+
     private final boolean apply;
-    private final Opt<List<String>> adminCidr =
-            Opt.commaList("--admin-cidr", "RANGE")
-                    .help(
-                            "from where SSH and the API are reached (the address that machines see you by)");
+    private final RangeOptions ranges = new RangeOptions();
     private final Opt<List<String>> publish =
             Opt.commaList("--publish", "PORT")
                     .help(
@@ -64,7 +68,7 @@ final class Firewall implements Command {
                                 Spec.Group.MACHINES,
                                 "firewall plan",
                                 "Show the cluster's firewall at its provider, and what would change"))
-                .options(adminCidr, publish)
+                .options(ranges.admin, ranges.api, ranges.operator, publish)
                 .example(
                         "belt firewall " + (apply ? "apply" : "plan"), "for where you are just now")
                 .example(
@@ -72,89 +76,177 @@ final class Firewall implements Command {
                                 + (apply ? "apply" : "plan")
                                 + " --admin-cidr 203.0.113.7,2001:db8:7::/64 --publish 80,53/udp",
                         "for these addresses, and two ports open to everybody")
+                .example(
+                        "belt firewall "
+                                + (apply ? "apply" : "plan")
+                                + " --operator ci --api-cidr 0.0.0.0/0",
+                        "the managers' API for a hosted pipeline, without SSH")
                 .note(
                         "Members reach each other on 7946, 7947, 4789/udp, 51820/udp and by ICMP, and managers on 2376 and 2377; managers"
-                                + " reach each other on 2378. From your address: SSH and 2376. The rules of belt up, belt monitor and of several sites"
+                                + " reach each other on 2378. From your address: SSH and 2376. Other operators' ranges and the rules of belt up, belt monitor and of several sites"
                                 + " stay. All else is kept out. Your address"
                                 + " is what a machine sees over SSH, else what BELT_ADDRESS_URL answers"
                                 + " (https://checkip.amazonaws.com; none asks nobody). What firewall apply --admin-cidr says is"
-                                + " remembered until belt cluster update admin-cidr= forgets it.");
+                                + " remembered until you give --admin-cidr auto.");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<PortRange> ports = ports(call);
-        List<ProviderType> types = types(clusterContext);
-        refreshAddresses(call, clusterContext);
-        Optional<List<NodeSummary>> nodes = nodes(call, clusterContext);
-        var providers = new ArrayList<MachineProvider>();
+        // Lazy, because taking the lock can bring another operator's configuration.
+        ClusterContext context = ClusterContext.lazy(call.invocation(), call.cluster());
+        Optional<List<PortRange>> ports =
+                call.given(publish) ? Optional.of(ports(call)) : Optional.empty();
+        ranges.check(call);
+        List<ProviderType> types = types(context);
+        List<Lockout> lockouts = new MachinesWiring(context).lockoutCheck().list();
+        if (lockouts.isEmpty()) {
+            refreshAddresses(call, context);
+        }
+        Optional<List<NodeSummary>> nodes =
+                lockouts.isEmpty() || !ranges.isOwn(call) ? nodes(call, context) : Optional.empty();
+        if (nodes.isPresent()) {
+            ranges.requireOperator(call, context);
+        }
+        var targets = new ArrayList<Target>();
         try {
-            var parts = new ArrayList<Part>();
             for (ProviderType type : types) {
-                List<String> ranges = ranges(call, clusterContext, type, types.size() > 1);
-                providers.add(clusterContext.providers().open(type.name()));
-                var firewall =
-                        new MachinesWiring(clusterContext)
-                                .firewall(
-                                        providers.getLast(),
-                                        ranges,
-                                        call.values().given(publish)
-                                                ? Optional.of(ports)
-                                                : Optional.empty(),
-                                        nodes);
-                parts.add(new Part(type, ranges, firewall, firewall.plan()));
+                RangeRequest request =
+                        ranges.request(call, context, type, lockouts, types.size() > 1);
+                targets.add(new Target(context.providers().open(type.name()), request, ports));
             }
+            List<Part> parts = plan(context, targets, nodes);
             call.out().list(view(parts.size() > 1), parts.stream().flatMap(Part::rows).toList());
-            boolean changes = parts.stream().anyMatch(part -> !part.plan().isEmpty());
             if (!apply || !call.access().writes()) {
-                call.out().pending(changes);
+                call.out().pending(!changes(parts).isEmpty());
                 return Exit.DONE;
             }
-            for (Part part : parts) {
-                apply(call, clusterContext, part);
-            }
-            if (!changes) {
-                call.out().say("nothing to do");
+            confirm(call, changes(parts));
+            if (nodes.isEmpty() && ranges.isOwn(call)) {
+                applyFromOutside(call, context, parts, lockouts);
+            } else {
+                applyLocked(call, context, parts);
             }
             return Exit.DONE;
         } finally {
-            providers.forEach(MachineProvider::close);
+            targets.forEach(target -> target.provider().close());
         }
     }
+
+    /// What is requested at one provider.
+    private record Target(
+            MachineProvider provider, RangeRequest request, Optional<List<PortRange>> ports) {}
 
     /// The plan at one provider.
-    ///
-    /// @param ranges the operator's addresses
-    private record Part(
-            ProviderType type,
-            List<String> ranges,
-            ClusterFirewall firewall,
-            ClusterFirewall.Plan plan) {
+    private record Part(Target target, ClusterFirewall firewall, ClusterFirewall.Plan plan) {
         Stream<Row> rows() {
-            return plan.rows().stream().map(change -> new Row(type.name(), change));
+            return plan.rows().stream()
+                    .map(change -> new Row(target.provider().type().name(), change));
         }
     }
 
-    private record Row(String provider, FirewallChange change) {}
+    private record Row(String provider, FirewallChange change) {
+        String text() {
+            return "%s %s to %s from %s at %s"
+                    .formatted(
+                            change.kind().name().toLowerCase(Locale.ROOT),
+                            change.port(),
+                            change.to(),
+                            change.from(),
+                            provider);
+        }
+    }
 
-    private void apply(Call call, ClusterContext clusterContext, Part part)
+    private static List<Part> plan(
+            ClusterContext context, List<Target> targets, Optional<List<NodeSummary>> nodes)
             throws InterruptedException {
-        if (part.plan().isEmpty()) {
-            part.firewall().record();
-        } else {
+        var parts = new ArrayList<Part>();
+        for (Target target : targets) {
+            ClusterFirewall firewall =
+                    new MachinesWiring(context)
+                            .firewall(target.provider(), target.request(), target.ports(), nodes);
+            parts.add(new Part(target, firewall, firewall.plan()));
+        }
+        return parts;
+    }
+
+    private static List<Row> changes(List<Part> parts) {
+        return parts.stream()
+                .flatMap(Part::rows)
+                .filter(row -> row.change().kind() != FirewallPlan.Kind.KEEP)
+                .toList();
+    }
+
+    private static void confirm(Call call, List<Row> changes) {
+        for (String provider : changes.stream().map(Row::provider).distinct().toList()) {
             call.prompt()
                     .confirm(
                             "Set these rules for all machines of "
-                                    + clusterContext.cluster().name()
+                                    + call.cluster().name()
                                     + " at "
-                                    + part.type().name()
+                                    + provider
                                     + "?",
                             Risk.LOSE_ACCESS);
-            LockedRun.of(call, clusterContext, "firewall apply")
-                    .run(() -> part.firewall().apply(part.plan()));
         }
-        remember(call, clusterContext, part.type(), part.ranges());
+    }
+
+    /// A folder that reaches no manager may be outdated. It first adds only its own ranges, which lets it take the lease.
+    private void applyFromOutside(
+            Call call, ClusterContext context, List<Part> shown, List<Lockout> lockouts)
+            throws InterruptedException {
+        var wiring = new MachinesWiring(context);
+        var opened = new LinkedHashMap<MachineProvider, List<FirewallRule>>();
+        for (Part part : shown) {
+            MachineProvider provider = part.target().provider();
+            opened.put(provider, wiring.operatorRanges().open(provider, part.target().request()));
+        }
+        if (opened.values().stream().anyMatch(rules -> !rules.isEmpty())) {
+            for (Lockout lockout : lockouts) {
+                wiring.lockoutCheck().awaitAccess(lockout.provider(), PROPAGATION);
+            }
+        }
+        try {
+            if (!lockouts.isEmpty()) {
+                refreshAddresses(call, context);
+            }
+            applyLocked(call, context, shown);
+        } catch (BeltException.MissingCredentials e) {
+            // The operator was revoked while locked out.
+            for (var each : opened.entrySet()) {
+                wiring.operatorRanges().remove(each.getKey(), each.getValue());
+            }
+            throw e;
+        }
+    }
+
+    /// Plans again with what other operators have done, and asks about changes that were not shown.
+    private void applyLocked(Call call, ClusterContext context, List<Part> shown)
+            throws InterruptedException {
+        LockedRun.toPlan(call, context, "firewall apply")
+                .run(() -> {
+                    List<Part> parts =
+                            plan(
+                                    context,
+                                    shown.stream().map(Part::target).toList(),
+                                    nodes(call, context));
+                    List<String> confirmed = changes(shown).stream().map(Row::text).toList();
+                    List<Row> further =
+                            changes(parts).stream()
+                                    .filter(row -> !confirmed.contains(row.text()))
+                                    .toList();
+                    further.forEach(row -> call.out().say("also: " + row.text()));
+                    confirm(call, further);
+                    for (Part part : parts) {
+                        if (part.plan().isEmpty()) {
+                            part.firewall().record(part.plan());
+                        } else {
+                            part.firewall().apply(part.plan());
+                        }
+                        ranges.remember(call, context, part.target().provider().type());
+                    }
+                    if (confirmed.isEmpty() && further.isEmpty()) {
+                        call.out().say("nothing to do");
+                    }
+                });
     }
 
     /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
@@ -165,18 +257,6 @@ final class Firewall implements Command {
                 && new MachinesWiring(clusterContext).siteRules().exist()) {
             LockedRun.toPlan(call, clusterContext, "firewall apply")
                     .run(() -> new WorkspaceWiring(clusterContext).listing().refreshed(true));
-        }
-    }
-
-    private void remember(
-            Call call, ClusterContext clusterContext, ProviderType type, List<String> ranges)
-            throws InterruptedException {
-        if (call.values().given(adminCidr)) {
-            LockedRun.of(call, clusterContext, "firewall apply")
-                    .run(() ->
-                            new MachinesWiring(clusterContext)
-                                    .operatorAddress()
-                                    .remember(type, ranges));
         }
     }
 
@@ -200,34 +280,6 @@ final class Firewall implements Command {
         return types;
     }
 
-    private List<String> ranges(
-            Call call, ClusterContext clusterContext, ProviderType type, boolean several)
-            throws InterruptedException {
-        if (call.values().given(adminCidr)) {
-            return call.get(adminCidr).stream().map(AddressRange::written).toList();
-        }
-        OperatorAddress.Seen seen =
-                new MachinesWiring(clusterContext)
-                        .operatorAddress()
-                        .find(type, clusterContext.providers().options(type.name()));
-        if (seen.ranges().isEmpty()) {
-            throw new BeltException.InvalidInput(
-                            RequestProblem.BAD_VALUE,
-                            "--admin-cidr is needed: nobody could log in without, and nobody could tell your address")
-                    .withDetail(seen.by())
-                    .withRemedy(
-                            "belt firewall "
-                                    + (apply ? "apply" : "plan")
-                                    + " --admin-cidr YOUR-ADDRESS");
-        }
-        call.out()
-                .say(
-                        (several ? "for " + type.name() + " " : "")
-                                + "you are at "
-                                + OperatorAddress.words(seen));
-        return seen.ranges();
-    }
-
     /// The cluster's nodes; empty if there is no cluster yet, or none of it answers.
     private static Optional<List<NodeSummary>> nodes(Call call, ClusterContext clusterContext)
             throws InterruptedException {
@@ -240,7 +292,7 @@ final class Firewall implements Command {
             return Optional.of(apis.manager().client().nodes().list());
         } catch (BeltException e) {
             call.out()
-                    .say(
+                    .warnOnce(
                             "which machines are managers stays as it is at the provider: "
                                     + e.getMessage());
             return Optional.empty();
@@ -288,8 +340,9 @@ final class Firewall implements Command {
                         .column("FROM", row -> row.change().from())
                         .column("FOR", row -> row.change().why())
                         .unsorted();
-        return several
-                ? view.column("PROVIDER", Row::provider)
-                : view.wide("PROVIDER", Row::provider);
+        return (several
+                        ? view.column("PROVIDER", Row::provider)
+                        : view.wide("PROVIDER", Row::provider))
+                .column("OPERATOR", row -> String.join(",", row.change().operators()));
     }
 }

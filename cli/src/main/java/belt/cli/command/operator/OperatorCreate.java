@@ -12,6 +12,7 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
@@ -22,6 +23,10 @@ import java.time.Duration;
 /// `belt operator create`: a certificate for another person or a program.
 final class OperatorCreate implements Command {
     private static final int YEAR = 365;
+
+    static final Opt<Boolean> PRINT_CREDENTIAL =
+            Opt.flag("--print-credential")
+                    .help("print a value for BELT_CREDENTIAL instead of writing a folder");
 
     private final Opt<OperatorRole> role =
             Opt.of("--role", "ROLE", text -> Globals.choice(OperatorRole.values(), text))
@@ -36,11 +41,14 @@ final class OperatorCreate implements Command {
                         "operator create",
                         "Give another person or program access to the cluster")
                 .arguments("NAME")
-                .options(role, days)
+                .options(role, days, PRINT_CREDENTIAL)
                 .example("belt operator create ada --role read", "she sees what runs, and its logs")
                 .example(
                         "belt operator create ci --role deploy --days 90",
                         "it changes services, networks, secrets")
+                .example(
+                        "belt operator create ci --role deploy --print-credential",
+                        "one secret for a pipeline")
                 .note(
                         "Prints the folder to hand over: belt works in it, and DOCKER_CERT_PATH is its .belt/CLUSTER/certs. It"
                                 + " holds a private key, and for an admin an SSH key that the machines let in. What each role may do: docs/reference/operators.md.");
@@ -70,6 +78,13 @@ final class OperatorCreate implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "--days must be at least 1, not " + valid);
         }
+        if (call.has(PRINT_CREDENTIAL)
+                && operator.role() != OperatorRole.DEPLOY
+                && operator.role() != OperatorRole.READ) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "--print-credential is for the roles deploy and read, not " + operator.role());
+        }
         return Execution.of(
                         call,
                         PlannedChange.create(
@@ -79,6 +94,19 @@ final class OperatorCreate implements Command {
                 .run(() -> {
                     var context = ClusterContext.of(call.invocation(), call.cluster());
                     Operators operators = new AccessWiring(context).operators();
+                    if (call.has(PRINT_CREDENTIAL)) {
+                        String credential =
+                                operators
+                                        .createCredential(operator, Duration.ofDays(valid))
+                                        .reveal();
+                        call.out()
+                                .result(
+                                        Result.of("operator", name, outcome)
+                                                .with("credential", credential),
+                                        credential);
+                        call.out().next(next(context, operator));
+                        return;
+                    }
                     Operators.Made made =
                             operators.create(
                                     operator,
@@ -90,7 +118,20 @@ final class OperatorCreate implements Command {
                             .result(
                                     Result.of("operator", name, outcome).with("folder", folder),
                                     folder);
-                    call.out().next("belt operator ls");
+                    call.out().next(next(context, operator));
                 });
+    }
+
+    /// Only admins can open a cloud's firewall for themselves.
+    private static String next(ClusterContext context, Operator operator) {
+        var machines = new MachinesWiring(context);
+        boolean needsRange =
+                operator.role() != OperatorRole.ADMIN
+                        && !machines.keptRules().providers().isEmpty()
+                        && machines.operatorRanges().recorded().stream()
+                                .noneMatch(range -> range.operator().equals(operator.name()));
+        return needsRange
+                ? "belt firewall apply --operator " + operator.name() + " --api-cidr RANGE"
+                : "belt operator ls";
     }
 }

@@ -25,7 +25,7 @@ final class OperatorRenew implements Command {
                         "operator renew",
                         "Issue a new certificate for an operator, with the same role")
                 .arguments("NAME")
-                .options(days)
+                .options(days, OperatorCreate.PRINT_CREDENTIAL)
                 .example("belt operator renew ci", "prints the new folder to hand over")
                 .note("The previous certificate stays valid until it expires.");
     }
@@ -35,7 +35,7 @@ final class OperatorRenew implements Command {
         OperatorSummary previous =
                 new AccessWiring(ClusterContext.of(call.invocation(), call.cluster()))
                         .operators()
-                        .requireRenewable(call.argument(0));
+                        .requireUnrevoked(call.argument(0));
         long roundedDays =
                 Duration.between(previous.made(), previous.expires()).plusHours(12).toDays();
         return OperatorCreate.issue(

@@ -16,14 +16,20 @@ import belt.operations.access.operator.Operators;
 import belt.operations.access.operator.Revocation;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.monitor.MonitorStack;
+import belt.operations.machines.MachinesWiring;
+import belt.operations.machines.firewall.OperatorRange;
+import belt.operations.machines.firewall.OperatorRanges;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.plan.PlannedChange;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// `belt operator revoke`.
 final class OperatorRevoke implements Command {
@@ -49,7 +55,7 @@ final class OperatorRevoke implements Command {
                         "a copy that got into wrong hands")
                 .note(
                         "Nodes refuse it from the next request on, also on connections that are open. Nodes that are cut off"
-                                + " learn of it when they are back. An admin's SSH key is taken from every machine.");
+                                + " learn of it when they are back. An admin's SSH key is taken from every machine, and the operator's address ranges are closed.");
     }
 
     @Override
@@ -91,6 +97,14 @@ final class OperatorRevoke implements Command {
                                 || monitor.certificate().isRevoked());
         redeployed.ifPresent(_ ->
                 changes.add(PlannedChange.update("stack", MonitorStack.NAME, "new certificate")));
+        Set<String> revoked = operators.revokedNames(revocation.certificates());
+        rangesOf(call, revoked)
+                .forEach(range ->
+                        changes.add(
+                                PlannedChange.remove(
+                                        "firewall",
+                                        range.provider(),
+                                        range.cidr() + " of " + range.operator())));
         if (changes.isEmpty()) {
             call.out().nothingToDo();
             return Exit.DONE;
@@ -114,7 +128,10 @@ final class OperatorRevoke implements Command {
                                                 + String.join(", ", others));
                     }
                     try {
-                        operators.revoke(name, call.get(keep), lock(call));
+                        closingRanges(
+                                call,
+                                revoked,
+                                () -> operators.revoke(name, call.get(keep), lock(call)));
                     } finally {
                         if (redeployed.isPresent()) {
                             redeploy(call, monitor, redeployed.get());
@@ -122,9 +139,48 @@ final class OperatorRevoke implements Command {
                     }
                     call.out().result(Result.of("operator", name, "revoked"), name);
                     if (revocation.coversAdmin()) {
+                        new MachinesWiring(call.invocation(), call.cluster())
+                                .operatorRanges()
+                                .warnOfUnassigned();
                         call.out().next("belt cluster rotate-keys");
                     }
                 });
+    }
+
+    private static List<OperatorRange> rangesOf(Call call, Set<String> names) {
+        return new MachinesWiring(call.invocation(), call.cluster())
+                .operatorRanges().recorded().stream()
+                        .filter(range -> names.contains(range.operator()))
+                        .toList();
+    }
+
+    /// Revokes, then closes the ranges, even if a machine still has an SSH key.
+    private static void closingRanges(Call call, Set<String> names, Exclusive.Action revocation)
+            throws InterruptedException {
+        try {
+            revocation.run();
+        } catch (BeltException.PartlyFailed e) {
+            closeRanges(call, names);
+            throw e;
+        }
+        closeRanges(call, names);
+    }
+
+    private static void closeRanges(Call call, Set<String> names) throws InterruptedException {
+        Set<String> open =
+                rangesOf(call, names).stream()
+                        .map(OperatorRange::operator)
+                        .collect(Collectors.toSet());
+        if (open.isEmpty()) {
+            return;
+        }
+        OperatorRanges ranges =
+                new MachinesWiring(call.invocation(), call.cluster()).operatorRanges();
+        if (names.contains(OperatorRange.operatorOf(call.cluster()))) {
+            ranges.close(open); // admins who revoke themselves get no lease
+        } else {
+            lock(call).run(() -> ranges.close(open));
+        }
     }
 
     /// A failure does not fail the revocation. It is expected when admins revoke themselves.
@@ -146,8 +202,20 @@ final class OperatorRevoke implements Command {
         X509Certificate found = operators.read(call.io().directory().resolve(file));
         return Execution.of(call, PlannedChange.remove("certificate", file, "revoke"))
                 .run(() -> {
-                    operators.revoke(
-                            found, System.getProperty("user.name", "operator"), lock(call));
+                    String serial = found.getSerialNumber().toString(16);
+                    Set<String> revoked =
+                            operators.revokedNames(
+                                    call.apis().manager().client().operators().list().stream()
+                                            .filter(each -> each.serial().equals(serial))
+                                            .toList());
+                    closingRanges(
+                            call,
+                            revoked,
+                            () ->
+                                    operators.revoke(
+                                            found,
+                                            System.getProperty("user.name", "operator"),
+                                            lock(call)));
                     call.out().result(Result.of("certificate", file, "revoked"), file);
                 });
     }

@@ -42,6 +42,7 @@ final class DockerCli {
 
     /// The environment variables that point a docker CLI to a node.
     static Map<String, String> variables(Call call, ClusterState cluster, Machine machine) {
+        cluster.requireKeyFile();
         var variables = new LinkedHashMap<String, String>();
         variables.put("DOCKER_TLS_VERIFY", "1");
         variables.put(

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.LockedRun;
+import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
@@ -87,6 +88,7 @@ final class Up implements Command {
             new UpWiring(call.invocation()).namesakeCheck(file).check(file);
         } else {
             new AccessWiring(call.invocation(), existing(call, file)).folderRefresh().run();
+            LockoutWatch.of(call).requireAccess(existing(call, file));
         }
 
         ComposePart.findProject(call.io().environment(), file)

@@ -28,6 +28,7 @@ public final class ApiClients {
 
     private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
     private final OperatorCertificate certificate;
+    private final BlockedWorkers blocked;
     private final ApiRoutes routes;
     private final StoppedMachines stopped;
     private final ApiWaits waits;
@@ -39,6 +40,7 @@ public final class ApiClients {
     /// @param needsEach whether a node that hangs is waited for until the timeout
     public ApiClients(
             OperatorCertificate certificate,
+            BlockedWorkers blocked,
             ApiRoutes routes,
             StoppedMachines stopped,
             ApiWaits waits,
@@ -46,6 +48,7 @@ public final class ApiClients {
             List<String> command,
             boolean needsEach) {
         this.certificate = certificate;
+        this.blocked = blocked;
         this.routes = routes;
         this.stopped = stopped;
         this.waits = waits;
@@ -96,7 +99,7 @@ public final class ApiClients {
             stopped.requireRunning(machine);
         }
         try {
-            return way.open();
+            return blocked.open(machine.name(), way);
         } catch (IOException e) {
             stopped.requireRunning(machine);
             throw e;

@@ -39,6 +39,7 @@ public record Endpoint(Environment environment, ClusterState cluster, Machine ma
     /// Where `ca.pem`, `cert.pem` and `key.pem` are: Docker Machine's own for an imported machine that is not a node
     /// yet, else the cluster's, which are created or renewed if due.
     public Path certificates() {
+        cluster.requireKeyFile();
         Optional<Path> imported = imported();
         if (imported.isPresent()) {
             return imported.get();

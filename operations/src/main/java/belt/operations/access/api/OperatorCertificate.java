@@ -3,6 +3,7 @@ package belt.operations.access.api;
 import belt.client.Credentials;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.model.group.GroupLabels;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The certificate with which the operator calls the nodes' APIs. Thread-safe: the object's lock guards the cached credentials.
@@ -27,10 +29,17 @@ public final class OperatorCertificate {
 
     private final ClusterState cluster;
     private final InstantSource clock;
+    private final Optional<Secret> key;
     private @Nullable Credentials credentials;
     private long readMillis;
 
     public OperatorCertificate(ClusterState cluster, InstantSource clock) {
+        this(cluster, clock, Optional.empty());
+    }
+
+    /// @param key replaces the folder's key file
+    public OperatorCertificate(ClusterState cluster, InstantSource clock, Optional<Secret> key) {
+        this.key = key;
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -66,7 +75,9 @@ public final class OperatorCertificate {
 
     private Credentials stored() {
         try {
-            return Credentials.read(cluster.certificates());
+            return key.isPresent()
+                    ? Credentials.read(cluster.certificates(), key.get())
+                    : Credentials.read(cluster.certificates());
         } catch (BeltException.MissingCredentials e) {
             throw canRenew() ? e.withRemedy("belt cert renew") : e;
         }

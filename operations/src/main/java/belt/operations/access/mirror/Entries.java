@@ -41,6 +41,8 @@ final class Entries {
     /// Names the folder that has the disks of local machines.
     static final String LOCAL = "local-folder";
 
+    private static final String RANGES = "address-ranges";
+
     /// Files whose lines belong to their first word.
     static final List<String> BY_LINE =
             List.of(
@@ -48,6 +50,7 @@ final class Entries {
                     "became-nodes",
                     TranslatedServers.FILE,
                     "made-by-up",
+                    RANGES,
                     AdminKeys.KEYS,
                     AdminKeys.GIVEN);
 
@@ -122,6 +125,10 @@ final class Entries {
     /// The part that an entry travels in. The journal only grows, so each of its pieces is a part that is written until it is full.
     static String partOf(String key) {
         String kind = classOf(key).orElseThrow();
+        if (fileOf(key).equals(RANGES)) {
+            // Older versions drop unknown entries from the parts that they rewrite.
+            return kind + "-" + digest(RANGES);
+        }
         return CLUSTER_KEYS.contains(key) || fileOf(key).equals(JOURNAL)
                 ? kind + "-" + digest(key)
                 : kind + "-" + Integer.parseInt(digest(key).substring(0, 2), 16) % SHARDS;

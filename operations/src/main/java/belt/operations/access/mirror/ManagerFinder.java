@@ -42,6 +42,11 @@ public final class ManagerFinder implements Connections.Kept {
         this.lentKeys = lentKeys;
     }
 
+    /// The managers' names when the folder was last synchronized.
+    public static List<String> knownManagers(ClusterState cluster) {
+        return Agreed.markOf(cluster).managers();
+    }
+
     /// Lets a personal folder borrow the cluster's keys through this finder from now on.
     public LentKeys enableBorrowing() {
         lentKeys.from(this::borrowKeys);

@@ -1,10 +1,7 @@
 package belt.operations.access.mirror;
 
-import belt.client.Credentials;
-import belt.core.BeltException;
+import belt.operations.workspace.cluster.FolderRole;
 import belt.operations.workspace.state.ClusterState;
-import belt.pki.CertificateRejected;
-import belt.pki.Operator;
 import belt.pki.OperatorRole;
 import java.util.List;
 
@@ -30,12 +27,12 @@ enum Share {
         if (!cluster.isPersonal()) {
             return OWNER;
         }
-        try {
-            var own = Credentials.read(cluster.certificates()).certificate();
-            return Operator.of(own).role() == OperatorRole.ADMIN ? ADMIN : READER;
-        } catch (CertificateRejected | BeltException _) {
-            return READER;
-        }
+
+        return FolderRole.findOperator(cluster)
+                        .filter(operator -> operator.role() == OperatorRole.ADMIN)
+                        .isPresent()
+                ? ADMIN
+                : READER;
     }
 
     /// The classes of the mirror's parts.

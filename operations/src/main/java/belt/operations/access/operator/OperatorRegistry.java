@@ -14,13 +14,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Issues operators' certificates and registers them with the cluster, which can only revoke what it knows.
 public record OperatorRegistry(
         ClusterState cluster, ClusterKeys keys, InstantSource clock, ClusterClient manager) {
     /// @param files the content of `ca.pem`, `key.pem` and `cert.pem`, in this order
-    record Issued(X509Certificate certificate, Map<String, byte[]> files) {}
+    record Issued(X509Certificate certificate, Map<String, byte[]> files) {
+        String text(String file) {
+            return new String(Objects.requireNonNull(files.get(file)), StandardCharsets.US_ASCII);
+        }
+    }
 
     Issued issue(Operator operator, Duration validity) {
         OperatorCa ca = keys.operatorCa();

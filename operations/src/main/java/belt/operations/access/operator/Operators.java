@@ -2,13 +2,17 @@ package belt.operations.access.operator;
 
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Nearest;
 import belt.core.Outcome;
+import belt.core.Secret;
 import belt.core.Words;
 import belt.model.OperatorCertificate;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.operator.OperatorRegistry.Issued;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
@@ -20,6 +24,7 @@ import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.PipelineCredential;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
 import belt.pki.OperatorRole;
@@ -40,6 +45,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -138,6 +144,42 @@ public final class Operators {
         return new Made(folder.path(), folder.certificates());
     }
 
+    /// Issues a certificate as a credential, and writes no file. The operator's earlier ones stay valid.
+    public Secret createCredential(Operator operator, Duration validity) {
+        checkName(operator.name());
+        MachineNodes nodes = MachineNodes.of(cluster, manager.nodes().list());
+        Set<String> managers =
+                nodes.all().stream()
+                        .filter(NodeSummary::manager)
+                        .flatMap(node -> nodes.findMachine(node).stream())
+                        .map(Machine::name)
+                        .collect(Collectors.toSet());
+        if (managers.isEmpty()) {
+            throw new BeltException.NotFound(
+                            SwarmProblem.NO_MACHINES,
+                            "no manager of " + cluster.name() + " is in this folder's inventory")
+                    .withRemedy("belt ls --refresh");
+        }
+        String machines =
+                cluster.read("machines.jsonl")
+                        .orElse("")
+                        .lines()
+                        .filter(line ->
+                                cluster.inventory()
+                                        .findInLine(line)
+                                        .filter(machine -> managers.contains(machine.name()))
+                                        .isPresent())
+                        .collect(Collectors.joining("\n", "", "\n"));
+        Issued issued = registry.issue(operator, validity);
+        return new PipelineCredential(
+                        cluster.name(),
+                        machines,
+                        issued.text("ca.pem"),
+                        issued.text("cert.pem"),
+                        Secret.of(issued.text("key.pem")))
+                .encode();
+    }
+
     private static List<Machine> running(List<Machine> machines) {
         return machines.stream()
                 .filter(each -> !StoppedMachines.isRecorded(each) && !each.addresses().isEmpty())
@@ -147,7 +189,7 @@ public final class Operators {
     /// The newest unrevoked certificate of an operator, even if it has expired.
     ///
     /// @throws BeltException.NotFound if there is none
-    public OperatorSummary requireRenewable(String name) {
+    public OperatorSummary requireUnrevoked(String name) {
         checkName(name);
         List<OperatorSummary> own = requireNamed(manager.operators().list(), name);
         return own.reversed().stream()
@@ -156,7 +198,7 @@ public final class Operators {
                 .orElseThrow(() ->
                         new BeltException.NotFound(
                                         ClientProblem.NOT_FOUND,
-                                        "operator " + name + " was revoked and cannot be renewed")
+                                        "operator " + name + " was revoked")
                                 .withRemedy(
                                         "belt operator create "
                                                 + name
@@ -185,6 +227,23 @@ public final class Operators {
                     .withRemedy("belt operator ls");
         }
         return own;
+    }
+
+    /// The revoked operators who have no valid certificate left once these are revoked too.
+    public Set<String> revokedNames(List<OperatorSummary> revoking) {
+        Set<String> serials =
+                revoking.stream().map(OperatorSummary::serial).collect(Collectors.toSet());
+        var revoked = new TreeSet<String>();
+        var valid = new HashSet<String>();
+        for (OperatorSummary each : manager.operators().list()) {
+            if (each.revoked() != null || serials.contains(each.serial())) {
+                revoked.add(each.name());
+            } else if (each.isValid(clock.instant())) {
+                valid.add(each.name());
+            }
+        }
+        revoked.removeAll(valid);
+        return revoked;
     }
 
     /// Whether machines may still let in an SSH key whose certificate was revoked.

@@ -24,19 +24,20 @@ import java.util.Set;
 
 /// A cluster's firewall at one provider: the wanted rules, compared with the current ones.
 public final class ClusterFirewall {
-    private static final int SSH = 22;
+
     private static final String PUBLISHED = "published";
 
     private final ClusterState cluster;
     private final KeptRules kept;
     private final SiteRules siteRules;
     private final MachineProvider provider;
-    private final List<String> operators;
+    private final OperatorRanges ranges;
+    private final RangeRequest request;
     private final Optional<List<PortRange>> published;
     private final Optional<List<NodeSummary>> nodes;
 
     /// @param provider opened
-    /// @param operators where SSH and the API are reached from
+    /// @param request one operator's ranges; those of the others stay
     /// @param published ports that the operator opens to everybody; empty for those that are open now
     /// @param nodes the cluster's nodes; empty if unknown, then the present managers stay
     public ClusterFirewall(
@@ -44,14 +45,16 @@ public final class ClusterFirewall {
             KeptRules kept,
             SiteRules siteRules,
             MachineProvider provider,
-            List<String> operators,
+            OperatorRanges ranges,
+            RangeRequest request,
             Optional<List<PortRange>> published,
             Optional<List<NodeSummary>> nodes) {
         this.cluster = cluster;
         this.kept = kept;
         this.siteRules = siteRules;
         this.provider = provider;
-        this.operators = operators;
+        this.ranges = ranges;
+        this.request = request;
         this.published = published;
         this.nodes = nodes;
     }
@@ -61,13 +64,22 @@ public final class ClusterFirewall {
     /// @param rules the rules
     /// @param managers the machines that rules for managers hold for
     /// @param moves machines for which they start or stop holding
-    public record Plan(FirewallPlan rules, List<Machine> managers, List<FirewallChange> moves) {
+    /// @param admitted the ranges of all operators afterwards
+    public record Plan(
+            FirewallPlan rules,
+            List<Machine> managers,
+            List<FirewallChange> moves,
+            List<OperatorRange> admitted) {
         public boolean isEmpty() {
             return rules.isEmpty() && moves.stream().allMatch(row -> row.kind() == Kind.KEEP);
         }
 
         public List<FirewallChange> rows() {
-            var rows = new ArrayList<>(rules.changes().stream().map(FirewallChange::of).toList());
+            var rows =
+                    new ArrayList<>(
+                            rules.changes().stream()
+                                    .map(change -> FirewallChange.of(change, admitted))
+                                    .toList());
             rows.addAll(moves);
             return rows;
         }
@@ -79,13 +91,15 @@ public final class ClusterFirewall {
 
     public Plan plan() throws InterruptedException {
         Optional<Set<String>> managers = managerNames();
-        FirewallPlan rules = provider.firewall(rules(published.orElse(List.of())));
+        List<OperatorRange> admitted =
+                ranges.after(provider, request, nodes.isPresent() || !cluster.isShared());
+        FirewallPlan rules = provider.firewall(rules(admitted, published.orElse(List.of())));
         if (published.isEmpty()) {
             Set<PortRange> open = open(rules);
-            rules = open.isEmpty() ? rules : provider.firewall(rules(open));
+            rules = open.isEmpty() ? rules : provider.firewall(rules(admitted, open));
         }
         if (!provider.type().can(Capability.MANAGER_RULES)) {
-            return new Plan(rules, List.of(), List.of());
+            return new Plan(rules, List.of(), List.of(), admitted);
         }
         Set<String> now = provider.managers();
         var wanted = new ArrayList<Machine>();
@@ -101,7 +115,7 @@ public final class ClusterFirewall {
                 moves.add(FirewallChange.manager(kind, machine.name()));
             }
         }
-        return new Plan(rules, wanted, moves);
+        return new Plan(rules, wanted, moves, admitted);
     }
 
     /// Managers first: access that a rule for all machines gave must not be lost before the rule for managers holds.
@@ -110,26 +124,28 @@ public final class ClusterFirewall {
         if (tellsManagers) {
             provider.managers(plan.managers());
         }
-        record(true);
+        new RangeRecord(cluster).add(provider.type().name(), plan.admitted());
+        record(plan, true);
         provider.apply(plan.rules());
-        record(false);
+        record(plan);
         if (tellsManagers) {
             provider.managers(plan.managers()); // a group may have been made just now
         }
     }
 
     /// Records whose the rules are, if the plan changes none.
-    public void record() {
-        record(false);
+    public void record(Plan plan) {
+        new RangeRecord(cluster).save(provider.type().name(), plan.admitted());
+        record(plan, false);
     }
 
-    private void record(boolean pending) {
-        new RuleRecord(cluster).save(provider.type().name(), kept(), pending);
+    private void record(Plan plan, boolean pending) {
+        new RuleRecord(cluster).save(provider.type().name(), kept(plan.admitted()), pending);
         managerNames().ifPresent(siteRules::remember);
     }
 
     /// The rules that belt needs by itself. One that `published` names too is the operator's from now on.
-    private List<Entry> kept() {
+    private List<Entry> kept(List<OperatorRange> admitted) {
         String name = provider.type().name();
         List<Entry> before = new RuleRecord(cluster).entries(name);
         MachineNodes all = MachineNodes.of(cluster, nodes.orElse(List.of()));
@@ -140,7 +156,8 @@ public final class ClusterFirewall {
                     switch (purpose) {
                         case PUBLISHED -> kept.recorded(name, purpose);
                         case SITES -> siteRules.wanted(name, members, SiteRules.managers(all));
-                        case MONITOR -> forOperators(kept.recorded(name, purpose));
+                        case MONITOR ->
+                                OperatorRanges.monitorFor(admitted, kept.recorded(name, purpose));
                     };
             List<FirewallRule> theirs =
                     published
@@ -156,41 +173,23 @@ public final class ClusterFirewall {
         return entries;
     }
 
-    /// The same rules, with the present operators in place of the former ones.
-    private List<FirewallRule> forOperators(List<FirewallRule> rules) {
-        var moved = new LinkedHashSet<FirewallRule>();
-        for (FirewallRule rule : rules) {
-            if (rule.from() instanceof Source.Range) {
-                moved.addAll(ClusterRules.monitor(operators, rule.fromPort(), false));
-            } else {
-                moved.add(rule);
-            }
-        }
-        return List.copyOf(moved);
-    }
-
     private List<Machine> own() {
         return cluster.inventory().machines().stream()
                 .filter(machine -> machine.provider().equals(provider.type().name()))
                 .toList();
     }
 
-    private List<FirewallRule> rules(Collection<PortRange> ports) {
-        var rules = new ArrayList<>(ClusterRules.of(operators, sshPorts(), List.of()));
+    private List<FirewallRule> rules(List<OperatorRange> admitted, Collection<PortRange> ports) {
+        var rules = new ArrayList<>(ranges.rules(admitted));
+        rules.addAll(ClusterRules.of(List.of(), List.of(), List.of()));
         var more = new ArrayList<>(ClusterRules.published(ports, PUBLISHED));
-        kept().forEach(entry -> more.add(entry.rule()));
+        kept(admitted).forEach(entry -> more.add(entry.rule()));
         for (FirewallRule rule : more) {
             if (!KeptRules.has(rules, rule)) {
                 rules.add(rule);
             }
         }
         return rules;
-    }
-
-    private Set<Integer> sshPorts() {
-        Set<Integer> ports = new LinkedHashSet<>();
-        own().forEach(machine -> ports.add(machine.ssh().port()));
-        return ports.isEmpty() ? Set.of(SSH) : ports;
     }
 
     /// Ports that the operator has opened to everybody, and that are none of belt's own.
@@ -220,7 +219,8 @@ public final class ClusterFirewall {
     /// A single TCP port of beltd's may be open on purpose, for nodes that belt did not make; not so the API.
     private boolean exposesNodes(PortRange range) {
         boolean single = range.protocol() == Protocol.TCP && range.first() == range.last();
-        return sshPorts().stream().anyMatch(port -> range.covers(Protocol.TCP, port))
+        return ranges.sshPorts(provider.type().name()).stream()
+                        .anyMatch(port -> range.covers(Protocol.TCP, port))
                 || (single ? range.first() == ClusterRules.API : ClusterRules.isBelts(range));
     }
 

@@ -6,6 +6,7 @@ import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
+import belt.provider.ClusterRules;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Change;
 import belt.provider.FirewallPlan.Kind;
@@ -58,8 +59,13 @@ public final class KeptRules {
     /// The rules that the provider has; none if the cluster has no firewall of belt's there.
     public List<FirewallRule> present(String provider) throws InterruptedException {
         try (MachineProvider open = providers.open(provider)) {
-            return of(open.firewall(List.of()), Kind.KEEP, Kind.REMOVE);
+            return present(open);
         }
+    }
+
+    /// The same, at a provider that is open.
+    public static List<FirewallRule> present(MachineProvider provider) throws InterruptedException {
+        return of(provider.firewall(List.of()), Kind.KEEP, Kind.REMOVE);
     }
 
     /// What {@link #set} would do. For a provider without machines, or one that cannot be asked now, the record answers.
@@ -124,6 +130,9 @@ public final class KeptRules {
     /// Adds the rules on record where they are missing: a provider begins each new region with the usual ones.
     public void complete(MachineProvider provider) throws InterruptedException {
         String name = provider.type().name();
+        if (provider.type().can(Capability.FIREWALL)) {
+            new OperatorRanges(cluster, providers, this, out).complete(provider);
+        }
         if (!record.entries(name).isEmpty()) {
             set(provider, Purpose.PUBLISHED, recorded(name, Purpose.PUBLISHED));
         }
@@ -132,6 +141,7 @@ public final class KeptRules {
     /// Clears the record of a provider that has removed the cluster's firewall.
     public void forget(String provider) {
         record.save(provider, List.of(), false);
+        new RangeRecord(cluster).save(provider, List.of());
     }
 
     /// @param plan for the provider
@@ -157,7 +167,10 @@ public final class KeptRules {
                     new RuleChange(name, purpose, wanted, List.of(), List.of()));
         }
         List<FirewallRule> added =
-                of(found, Kind.ADD).stream().filter(rule -> has(needed, rule)).toList();
+                of(found, Kind.ADD).stream()
+                        .filter(rule ->
+                                has(needed, rule) && !isForClosedRange(rule, before, present))
+                        .toList();
         List<Entry> after = entries(before, purpose, wanted, added);
         List<FirewallRule> unneeded = of(found, Kind.REMOVE);
         List<FirewallRule> removed =
@@ -173,6 +186,16 @@ public final class KeptRules {
                 new FirewallPlan(changes),
                 after,
                 new RuleChange(name, purpose, wanted, added, removed));
+    }
+
+    /// An outdated record must not reopen the monitor to a range that has been closed.
+    private static boolean isForClosedRange(
+            FirewallRule rule, List<Entry> recorded, List<FirewallRule> present) {
+        return rule.from() instanceof FirewallRule.Source.Range(var cidr)
+                && !ClusterRules.operators(present).contains(cidr)
+                && recorded.stream()
+                        .anyMatch(each ->
+                                each.purpose() == Purpose.MONITOR && each.rule().equals(rule));
     }
 
     private void warnOfNoFirewall(String provider, Purpose purpose, List<FirewallRule> wanted) {

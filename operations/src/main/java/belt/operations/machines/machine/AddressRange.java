@@ -39,19 +39,18 @@ public final class AddressRange {
     ///
     /// @throws BeltException.InvalidInput if it is neither
     public static String written(String text) {
-        String[] two = text.split("/", 2);
-        try {
-            int bits = 8 * InetAddress.ofLiteral(two[0]).getAddress().length;
-            int length = two.length == 1 ? bits : Integer.parseInt(two[1]);
-            if (length >= 0 && length <= bits) {
-                return two[0] + "/" + length;
-            }
-        } catch (IllegalArgumentException _) {
-            // reported below
+        return written(OperatorAddress.OPTION, text);
+    }
+
+    /// The same, as the value of another option.
+    public static String written(String option, String text) {
+        Optional<Cidr> range = Cidr.find(text);
+        if (range.isPresent()) {
+            return range.get().toString();
         }
         throw new BeltException.InvalidInput(
                         RequestProblem.BAD_VALUE,
-                        OperatorAddress.OPTION + ": '" + text + "' is no address or range")
+                        option + ": '" + text + "' is no address or range")
                 .withDetail("such as 203.0.113.7, 203.0.113.0/24 or 2001:db8::/64");
     }
 }

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.firewall.KeptRules;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.Environment;
@@ -14,9 +15,11 @@ import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
+import belt.provider.ClusterRules;
 import belt.provider.CreateRequest;
 import belt.provider.Credentials;
 import belt.provider.Machine;
+import belt.provider.MachineProvider;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
@@ -103,9 +106,10 @@ public final class OperatorAddress {
         if (!type.can(Capability.FIREWALL) || !knowsOption(type) || isThere(type, request)) {
             return options;
         }
-        Seen seen = find(type, options);
+        Optional<Seen> existing = findExisting(type, options);
+        Seen seen = existing.isPresent() ? existing.get() : find(type, options);
         var more = new LinkedHashMap<>(options);
-        if (!seen.ranges().isEmpty()) {
+        if (existing.isPresent() || !seen.ranges().isEmpty()) {
             more.put(OPTION, String.join(",", seen.ranges()));
             say("SSH and the Docker API will be open to " + words(seen));
         } else if (ask) {
@@ -120,6 +124,20 @@ public final class OperatorAddress {
                             + "=YOUR-ADDRESS");
         }
         return more;
+    }
+
+    /// A new region gets the ranges that are open now. The options may name one that has been closed since.
+    private Optional<Seen> findExisting(ProviderType type, Map<String, String> options)
+            throws InterruptedException {
+        if (own(type).isEmpty()) {
+            return Optional.empty();
+        }
+        try (MachineProvider provider = providers.open(type.name(), options)) {
+            return Optional.of(KeptRules.present(provider))
+                    .filter(rules -> !rules.isEmpty())
+                    .map(rules ->
+                            new Seen(ClusterRules.operators(rules), "as on the other machines"));
+        }
     }
 
     private void openToEverybody(Seen seen) {
@@ -168,18 +186,17 @@ public final class OperatorAddress {
                 .toList();
     }
 
-    /// Stores the operator's ranges for the rules of later machines and for later lookups. The caller holds the lock.
+    /// Stores the owner's fixed ranges; none turns detection back on. The caller holds the lock.
     public void remember(ProviderType type, List<String> ranges) {
         if (!knowsOption(type)) {
             return;
         }
-        Map<String, String> said = Map.of(OPTION, String.join(",", ranges));
         ClusterConfig config = cluster.config();
         if (Providers.recorded(config.driver()).equals(type.name())) {
-            cluster.save(config.with(config.driver(), said));
+            cluster.save(config.with(config.driver(), Map.of(OPTION, String.join(",", ranges))));
         } else {
             var options = new LinkedHashMap<>(cluster.optionsOf(type.name()));
-            options.putAll(said);
+            options.compute(OPTION, (_, _) -> ranges.isEmpty() ? null : String.join(",", ranges));
             cluster.saveOptionsOf(type.name(), options);
         }
     }
@@ -190,7 +207,12 @@ public final class OperatorAddress {
     public Seen find(ProviderType type, Map<String, String> options) throws InterruptedException {
         ProviderContext context = context(options);
         List<String> given = ProviderOptions.read(type, context).words(OPTION);
-        if (!given.isEmpty()) {
+        // The stored option is the owner's.
+        boolean inherited =
+                cluster.isPersonal()
+                        && options.getOrDefault(OPTION, "")
+                                .equals(providers.options(type.name()).get(OPTION));
+        if (!given.isEmpty() && !inherited) {
             return new Seen(
                     given.stream().map(AddressRange::written).toList(),
                     "as the option " + OPTION + " says");
@@ -200,11 +222,18 @@ public final class OperatorAddress {
             return seen.get();
         }
         URI endpoint = type.endpoint(context);
-        if (endpoint != null && isPrivate(endpoint)) {
-            return towards(endpoint);
+        if (endpoint != null && isPrivate(endpoint.getHost())) {
+            return towards(endpoint.getHost());
         }
         providers.open(type.name(), options).close(); // without credentials no third party is asked
         return seenByService(environment.env().get(SERVICE));
+    }
+
+    /// The address from which this computer connects to a machine. Needs no login and ignores the option.
+    public Optional<String> findTowards(Machine machine) {
+        String host = machine.addresses().getFirst();
+        Seen seen = isPrivate(host) ? towards(host) : seenByService(environment.env().get(SERVICE));
+        return seen.ranges().stream().findFirst();
     }
 
     private ProviderContext context(Map<String, String> options) {
@@ -253,28 +282,24 @@ public final class OperatorAddress {
     }
 
     /// Clouds at an address that the internet does not route are reached directly.
-    private static boolean isPrivate(URI endpoint) {
+    private static boolean isPrivate(String host) {
         try {
-            return AddressScope.of(InetAddress.getByName(endpoint.getHost()))
-                    != AddressScope.PUBLIC;
+            return AddressScope.of(InetAddress.getByName(host)) != AddressScope.PUBLIC;
         } catch (IOException _) {
             return false;
         }
     }
 
     /// The address that this host would send from; nothing is sent.
-    private static Seen towards(URI endpoint) {
+    private static Seen towards(String host) {
         try (var socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getByName(endpoint.getHost()), 9));
+            socket.connect(new InetSocketAddress(InetAddress.getByName(host), 9));
             String address = socket.getLocalAddress().getHostAddress();
             return AddressRange.told(address)
-                    .map(range ->
-                            new Seen(
-                                    List.of(range),
-                                    "this host's address towards " + endpoint.getHost()))
-                    .orElseGet(() -> new Seen(List.of(), "no way to " + endpoint.getHost()));
+                    .map(range -> new Seen(List.of(range), "this host's address towards " + host))
+                    .orElseGet(() -> new Seen(List.of(), "no way to " + host));
         } catch (IOException e) {
-            return new Seen(List.of(), "no way to " + endpoint.getHost() + ": " + e.getMessage());
+            return new Seen(List.of(), "no way to " + host + ": " + e.getMessage());
         }
     }
 

@@ -10,7 +10,7 @@ import belt.pki.Pem;
 import java.util.Optional;
 
 /// Applies a personal folder's role to work that no manager checks. This prevents mistakes; only the provider can limit a cloud token.
-final class FolderRole {
+public final class FolderRole {
     private FolderRole() {}
 
     /// @param action such as `remove machines`
@@ -31,16 +31,20 @@ final class FolderRole {
     }
 
     /// The folder's operator, if its role is below `admin`.
-    static Optional<Operator> findRestricted(ClusterState cluster) {
+    public static Optional<Operator> findRestricted(ClusterState cluster) {
+        return findOperator(cluster).filter(operator -> operator.role() != OperatorRole.ADMIN);
+    }
+
+    /// The operator of a personal folder.
+    public static Optional<Operator> findOperator(ClusterState cluster) {
         if (!cluster.isPersonal()) {
             return Optional.empty();
         }
         try {
             return Optional.of(
-                            Operator.of(
-                                    Pem.certificates(cluster.read("certs/cert.pem").orElse(""))
-                                            .getFirst()))
-                    .filter(operator -> operator.role() != OperatorRole.ADMIN);
+                    Operator.of(
+                            Pem.certificates(cluster.read("certs/cert.pem").orElse(""))
+                                    .getFirst()));
         } catch (CertificateRejected | BeltException _) {
             return Optional.empty(); // an imported certificate has no role
         }

@@ -1,5 +1,8 @@
 package belt.operations.workspace.invocation;
 
+import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.PipelineCredential;
+import belt.operations.workspace.state.Workspace;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -44,6 +47,18 @@ public record Environment(
     /// An environment variable; empty if it is unset or empty.
     public Optional<String> variable(String name) {
         return Optional.ofNullable(env.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// The credential that replaces the folder `.belt/`, if one is set.
+    public Optional<PipelineCredential> findCredential() {
+        return variable(PipelineCredential.VARIABLE).map(PipelineCredential::decode);
+    }
+
+    /// The workspace of the credential, or else of the working directory.
+    public Workspace workspace(Access access) {
+        return findCredential()
+                .map(credential -> credential.workspace(xdg("XDG_CACHE_HOME", ".cache"), access))
+                .orElseGet(() -> Workspace.find(directory, access));
     }
 
     /// The same with another value of a variable.

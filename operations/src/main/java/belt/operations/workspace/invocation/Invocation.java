@@ -65,7 +65,7 @@ public interface Invocation {
 
     /// The folder `.belt/` that belongs to the working directory.
     default Workspace workspace() {
-        return Workspace.find(environment().directory(), access());
+        return environment().workspace(access());
     }
 
     /// The cluster to work on.

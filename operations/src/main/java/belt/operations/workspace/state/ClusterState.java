@@ -112,6 +112,12 @@ public record ClusterState(Path folder, Access access) {
                 && Files.exists(folder.resolve("certs/cert.pem"));
     }
 
+    /// @throws BeltException.InvalidInput if the operator's key is only in memory, where other programs cannot read it
+    public void requireKeyFile() {
+        PipelineCredential.refuse(
+                StateFiles.folderOf(folder), "give the certificate to a Docker client");
+    }
+
     /// Whether the machines are known to be changed from other folders too.
     public boolean isShared() {
         return Files.exists(folder.resolve(SHARED)) || isPersonal();

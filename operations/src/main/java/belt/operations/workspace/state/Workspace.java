@@ -150,6 +150,7 @@ public record Workspace(Path folder, Access access) {
     }
 
     private Path requireFree(String cluster) {
+        PipelineCredential.refuse(folder, "create the cluster " + cluster);
         Path path = folder.resolve(ClusterName.check(cluster));
         if (ClusterState.isOne(path)) {
             throw new BeltException.Conflict(

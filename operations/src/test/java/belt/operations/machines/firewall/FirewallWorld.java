@@ -121,7 +121,11 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
                     new MachinesWiring(context)
                             .firewall(
                                     open,
-                                    List.of(operator),
+                                    new RangeRequest(
+                                            OperatorRange.OWNER,
+                                            Optional.of(List.of(operator)),
+                                            true,
+                                            Optional.empty()),
                                     published.map(words ->
                                             words.stream()
                                                     .map(word -> PortRange.find(word).orElseThrow())

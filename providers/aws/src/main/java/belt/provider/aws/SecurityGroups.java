@@ -1,6 +1,7 @@
 package belt.provider.aws;
 
 import belt.core.BeltException;
+import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
 import belt.provider.ProviderContext;
@@ -70,11 +71,15 @@ final class SecurityGroups {
             return found.get().groupId();
         }
         SecurityGroup group = made(region, vpc, name);
-        change(
-                region,
-                new SecurityGroupRules(group, null),
-                Rules.forAll(Rules.initial(settings)),
-                List.of());
+        var rules = new ArrayList<>(Rules.initial(settings));
+        if (isOurs(group) && !group.ipPermissions().isEmpty()) {
+            // The option may name a range that has been closed since.
+            settings.adminCidrs()
+                    .forEach(range ->
+                            rules.removeAll(
+                                    ClusterRules.admin(range, List.of(settings.sshPort()))));
+        }
+        change(region, new SecurityGroupRules(group, null), Rules.forAll(rules), List.of());
         return group.groupId();
     }
 

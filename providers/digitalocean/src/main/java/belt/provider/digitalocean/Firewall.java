@@ -102,8 +102,11 @@ final class Firewall {
         vendor.createTag(Tags.cluster(cluster));
         vendor.createTag(Tags.managers(cluster));
         for (Members members : List.of(Members.MANAGERS, Members.ALL)) {
-            JsonObject body = body(plan, members);
             Existing old = there.get(members);
+            JsonObject body =
+                    body(
+                            old == null ? plan : plan.rebased(old.rules(), FirewallRules::key),
+                            members);
             if (old == null) {
                 create(body, members);
             } else {

@@ -77,7 +77,7 @@ record Firewalls(Api api, Names names) {
     /// The managers' firewall first: it gets the rules that the other one may lose.
     void apply(FirewallPlan plan) throws InterruptedException {
         for (Members members : List.of(Members.MANAGERS, Members.ALL)) {
-            List<Map<?, ?>> rules = new ArrayList<>(rules(plan, members));
+
             Item firewall =
                     api.ensure(
                             "firewalls",
@@ -88,9 +88,14 @@ record Firewalls(Api api, Names names) {
                                     "apply_to",
                                     List.of(target(members)),
                                     "rules",
-                                    rules));
+                                    rules(plan, members)));
             if (plan.changes().stream()
                     .anyMatch(each -> each.kind() != Kind.KEEP && each.rule().to() == members)) {
+                List<Map<?, ?>> rules =
+                        new ArrayList<>(
+                                rules(
+                                        plan.rebased(read(firewall, members), Firewalls::key),
+                                        members));
                 // the call replaces all rules, also those for which belt has no words
                 firewall.objects("rules").stream()
                         .filter(rule -> !isKnown(rule))

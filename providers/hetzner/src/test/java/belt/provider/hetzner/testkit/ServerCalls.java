@@ -50,7 +50,7 @@ final class ServerCalls {
 
     int limit = 10_000;
     Duration delay = Duration.ofSeconds(12);
-    LongFunction<String> addresses = id -> "198.18." + (id >> 8 & 255) + "." + (id & 255);
+    LongFunction<String> addresses = id -> "127.19." + (id >> 8 & 255) + "." + (id & 255);
 
     private final SharedCalls shared;
 

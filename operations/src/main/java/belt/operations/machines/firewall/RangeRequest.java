@@ -1,0 +1,32 @@
+package belt.operations.machines.firewall;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The ranges that one operator should have. An absent list leaves those ranges unchanged.
+///
+/// @param admin for SSH and the API of all machines
+/// @param detected whether `admin` was detected and not given
+/// @param api for the managers' API only
+public record RangeRequest(
+        String operator,
+        Optional<List<String>> admin,
+        boolean detected,
+        Optional<List<String>> api) {
+    List<OperatorRange> ranges(String provider) {
+        OperatorRange.Kind kind = detected ? OperatorRange.Kind.DETECTED : OperatorRange.Kind.FIXED;
+        return Stream.concat(
+                        admin.orElse(List.of()).stream()
+                                .map(cidr -> new OperatorRange(operator, provider, kind, cidr)),
+                        api.orElse(List.of()).stream()
+                                .map(cidr ->
+                                        new OperatorRange(
+                                                operator, provider, OperatorRange.Kind.API, cidr)))
+                .toList();
+    }
+
+    boolean replaces(OperatorRange range) {
+        return range.operator().equals(operator) && (range.apiOnly() ? api : admin).isPresent();
+    }
+}
