@@ -73,12 +73,19 @@ final class ImageCatalog {
     private void useImage(ServiceSpec spec, String reference) {
         references.add(reference);
         ClusterImage.find(reference)
-                .flatMap(image ->
-                        image.digest().isEmpty()
-                                ? Optional.ofNullable(names.get(image.name())).map(Named::digest)
-                                : Optional.of(image.digest()))
+                .flatMap(this::findDigest)
                 .ifPresent(digest ->
                         users.computeIfAbsent(digest, _ -> new TreeSet<>()).add(spec.name()));
+    }
+
+    Optional<ImageSummary> find(ClusterImage image) {
+        return findDigest(image).map(images::get);
+    }
+
+    private Optional<String> findDigest(ClusterImage image) {
+        return image.digest().isEmpty()
+                ? Optional.ofNullable(names.get(image.name())).map(Named::digest)
+                : Optional.of(image.digest());
     }
 
     /// Each with the names that it has now.

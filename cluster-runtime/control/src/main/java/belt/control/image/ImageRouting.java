@@ -7,6 +7,7 @@ import belt.model.ImageSummary;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
+import belt.model.image.ClusterImage;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Decides who sends an image to whom, and who keeps it (docs/adr/0180). For one thread.
@@ -200,5 +202,9 @@ final class ImageRouting {
         } else if (keeper.ordered.putIfAbsent(image.digest(), now) == null) {
             keeper.link.send(new ImageMessage.KeepImage(image));
         }
+    }
+
+    Optional<ImageSummary> find(View view, ClusterImage image) {
+        return new ImageCatalog(holders.values(), view).find(image);
     }
 }

@@ -3,11 +3,15 @@ package belt.control.image;
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.core.Deadline;
+import belt.model.ImageSummary;
+import belt.model.image.ClusterImage;
 import belt.store.Store;
 import belt.store.View;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ImageTracker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ImageTracker.class);
     private static final Duration REPLICATION_INTERVAL = Duration.ofSeconds(2);
+    private static final int QUERY_SECONDS = 5;
 
     private final Store store;
     private final ImageRouting routing;
@@ -42,6 +47,14 @@ public final class ImageTracker implements AutoCloseable {
     /// Does not block.
     public void disconnected(NodeLink link) {
         inbox.add(_ -> routing.disconnected(link));
+    }
+
+    /// Empty if no node has reported the image, or the leadership has ended.
+    public Optional<String> findArchitecture(ClusterImage image) {
+        var result = new CompletableFuture<Optional<String>>();
+        inbox.add(
+                view -> result.complete(routing.find(view, image).map(ImageSummary::architecture)));
+        return result.completeOnTimeout(Optional.empty(), QUERY_SECONDS, TimeUnit.SECONDS).join();
     }
 
     private void run() {

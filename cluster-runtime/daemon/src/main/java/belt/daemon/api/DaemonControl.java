@@ -1,6 +1,7 @@
 package belt.daemon.api;
 
 import belt.control.allocator.PortAllocator;
+import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.DataKeyOps;
@@ -62,6 +63,7 @@ public final class DaemonControl implements ClusterControl {
     private final ManagerRole role;
     private final RaftMembership membership;
     private final ServiceOps services;
+    private final ImagePlatforms platforms;
     private final NodeOps nodes;
     private final ClusterOps cluster;
     private final DataKeyOps dataKeys;
@@ -78,6 +80,9 @@ public final class DaemonControl implements ClusterControl {
         this.membership = new RaftAdapter(role.raft(), role.self());
         this.services =
                 new ServiceOps(role.store(), role.raft(), PortAllocator::choose, role.clock());
+        this.platforms =
+                new ImagePlatforms(image ->
+                        role.leader().flatMap(leader -> leader.images().findArchitecture(image)));
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
@@ -92,12 +97,16 @@ public final class DaemonControl implements ClusterControl {
 
     @Override
     public ServiceId createService(ServiceSpec spec) {
-        return services.create(spec);
+        return services.create(platforms.forCreation(spec));
     }
 
     @Override
     public void updateService(ServiceId id, long version, ServiceSpec spec) {
-        services.update(id, version, spec);
+        Optional<Service> stored = role.store().read(view -> view.service(id));
+        services.update(
+                id,
+                version,
+                stored.map(before -> platforms.forUpdate(before.spec(), spec)).orElse(spec));
     }
 
     @Override

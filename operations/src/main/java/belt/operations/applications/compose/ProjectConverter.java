@@ -138,13 +138,14 @@ public final class ProjectConverter {
         }
         BuildSource source = sources.find(key, service.text("image")).orElse(null);
         if (source != null) {
-            builds.put(
-                    name,
-                    new ServiceBuild(source, service.texts("deploy", "placement", "constraints")));
+
             service.put(source.image().name(), "image");
         }
         var converter = new ServiceConverter(names, key, service);
         ServiceSpec spec = converter.convert();
+        if (source != null) {
+            builds.put(name, ServiceBuild.of(spec, source));
+        }
 
         if (compose.tool() == Tool.COMPOSE
                 && !spec.global()

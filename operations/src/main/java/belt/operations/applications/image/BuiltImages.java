@@ -1,12 +1,17 @@
 package belt.operations.applications.image;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.client.image.ClusterImageSummary;
+import belt.core.ClaimLabel;
 import belt.model.image.ClusterImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The cluster's nodes and named images, read once, for finding the results of builds.
 public final class BuiltImages {
@@ -14,6 +19,8 @@ public final class BuiltImages {
     public record Built(ClusterImage image, String architecture) {}
 
     private final Builders builders;
+    private final List<ServiceSummary> services;
+    private final List<ClaimSummary> claims;
     private final Map<String, Built> byName = new HashMap<>();
 
     public BuiltImages(ClusterClient manager) {
@@ -24,6 +31,9 @@ public final class BuiltImages {
                                 node.leader()
                                         && !node.keepsImages()
                                         && !node.engineVersion().isEmpty());
+        boolean hasChoice = builders.isMixed() && !leaderTooOld;
+        this.services = hasChoice ? manager.services().list() : List.of();
+        this.claims = hasChoice ? manager.volumes().claims() : List.of();
         for (ClusterImageSummary image :
                 leaderTooOld ? List.<ClusterImageSummary>of() : manager.images().list()) {
             image.names().stream()
@@ -53,7 +63,26 @@ public final class BuiltImages {
 
     /// The preferred one first.
     List<String> architectures(ServiceBuild build) {
-        return builders.architectures(build.source(), build.constraints());
+        Optional<ServiceSummary> live =
+                services.stream().filter(each -> each.name().equals(build.service())).findFirst();
+        Set<String> dataNodes =
+                claims.stream()
+                        .filter(claim ->
+                                live.filter(claim::holds).isPresent()
+                                        || build.volumes().stream()
+                                                .anyMatch(name ->
+                                                        ClaimLabel.matches(
+                                                                name,
+                                                                build.service(),
+                                                                claim.volume())))
+                        .map(ClaimSummary::nodeId)
+                        .collect(Collectors.toSet());
+        String current =
+                live.map(each -> each.spec().task().placement().platforms())
+                        .filter(platforms -> platforms.size() == 1)
+                        .map(platforms -> platforms.getFirst().architecture())
+                        .orElse("");
+        return builders.architectures(build.source(), build.constraints(), dataNodes, current);
     }
 
     ClusterImage nameOf(BuildSource source) {

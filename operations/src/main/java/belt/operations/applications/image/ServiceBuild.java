@@ -1,12 +1,27 @@
 package belt.operations.applications.image;
 
+import belt.model.Mount;
+import belt.model.ServiceSpec;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// How the image of a service is built.
 ///
 /// @param constraints the service's, which determine the image's architecture
-public record ServiceBuild(BuildSource source, List<String> constraints) {
+/// @param volumes the names of the volumes that it mounts
+public record ServiceBuild(
+        String service, BuildSource source, List<String> constraints, List<String> volumes) {
+    public static ServiceBuild of(ServiceSpec spec, BuildSource source) {
+        return new ServiceBuild(
+                spec.name(),
+                source,
+                spec.task().placement().constraints(),
+                spec.container().mounts().stream()
+                        .filter(mount -> mount.type().equals("volume"))
+                        .map(Mount::source)
+                        .toList());
+    }
+
     /// The image's name, without a digest.
     public String image() {
         return source.image().name();

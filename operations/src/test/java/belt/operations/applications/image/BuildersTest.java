@@ -13,6 +13,7 @@ import belt.operations.Summaries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,11 +62,38 @@ class BuildersTest {
 
     @Test
     void theArchitectureIsTheFilesOrThatOfMostNodesThatMayRunIt() {
-        assertThat(mixed.architectures(source(), List.of())).containsExactly("amd64", "arm64");
-        assertThat(mixed.architectures(source(), List.of("node.hostname==pi")))
+        assertThat(mixed.architectures(source(), List.of(), Set.of(), ""))
+                .containsExactly("amd64", "arm64");
+        assertThat(mixed.architectures(source(), List.of("node.hostname==pi"), Set.of(), ""))
                 .containsExactly("arm64");
-        assertThat(mixed.architectures(source("linux/arm64/v8"), List.of()))
+        assertThat(mixed.architectures(source("linux/arm64/v8"), List.of(), Set.of(), ""))
                 .containsExactly("arm64");
+    }
+
+    @Test
+    void aServiceKeepsItsArchitectureAndFollowsItsData() {
+        assertThat(mixed.architectures(source(), List.of(), Set.of(), "arm64"))
+                .containsExactly("arm64", "amd64");
+        assertThat(
+                        mixed.architectures(
+                                source(), List.of(), Set.of(mixed.nodes().getLast().id()), "amd64"))
+                .containsExactly("arm64");
+    }
+
+    @Test
+    void nodesThatTakeNoTasksDoNotCountUnlessTheyHaveTheData() {
+        NodeSummary drained = node("manager-drained", "x86_64", true);
+        var builders =
+                new Builders(
+                        List.of(
+                                drained,
+                                node("down", "x86_64", true),
+                                node("pi", "aarch64", true)));
+
+        assertThat(builders.architectures(source(), List.of(), Set.of(), "amd64"))
+                .containsExactly("arm64");
+        assertThat(builders.architectures(source(), List.of(), Set.of(drained.id()), ""))
+                .containsExactly("amd64");
     }
 
     @Test
