@@ -4,7 +4,7 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
-import belt.provision.image.ImageArchive;
+import belt.provision.image.NodeImage;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.OwnHostKey;
 import belt.provision.step.NodeBundle;
@@ -118,7 +118,7 @@ final class NodePlanner {
                         NodePaths.SYSTEM,
                         OwnHostKey.FILE),
                 SysctlProfile.keys(),
-                spec.software().images().stream().map(ImageArchive::reference).toList());
+                spec.software().images().stream().map(NodeImage::reference).toList());
     }
 
     NodePlan plan() {
@@ -424,11 +424,9 @@ final class NodePlanner {
         if (!engine.wanted()) {
             return;
         }
-        for (ImageArchive image : spec.software().images()) {
+        for (NodeImage image : spec.software().images()) {
             String there = facts.engine().images().getOrDefault(image.reference(), "");
-            if (!List.of(there.split(" ")).contains(image.identity())) {
-                steps.add(new Step.LoadImage(image.archive(), image.reference(), image.identity()));
-            }
+            image.plan(facts.system().arch(), there).ifPresent(steps::add);
         }
     }
 

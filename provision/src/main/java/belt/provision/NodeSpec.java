@@ -2,7 +2,7 @@ package belt.provision;
 
 import belt.core.Secret;
 import belt.provision.facts.HostFacts;
-import belt.provision.image.ImageArchive;
+import belt.provision.image.NodeImage;
 import belt.provision.step.NodeBundle;
 import belt.provision.system.NodePaths;
 import belt.provision.system.SystemRelease;
@@ -50,7 +50,7 @@ public record NodeSpec(
             EngineSpec engine,
             BundleSource bundles,
             Supervision supervision,
-            List<ImageArchive> images,
+            List<NodeImage> images,
             boolean restart) {
         public Software {
             images = List.copyOf(images);
@@ -61,7 +61,7 @@ public record NodeSpec(
                 EngineSpec engine,
                 BundleSource bundles,
                 Supervision supervision,
-                List<ImageArchive> images) {
+                List<NodeImage> images) {
             this(Optional.empty(), engine, bundles, supervision, images, false);
         }
     }

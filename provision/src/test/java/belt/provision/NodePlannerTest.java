@@ -10,7 +10,9 @@ import belt.provision.NodeSpec.BundleSource;
 import belt.provision.NodeSpec.EngineSpec;
 import belt.provision.NodeSpec.Supervision;
 import belt.provision.facts.HostFacts;
+import belt.provision.image.HelloImage;
 import belt.provision.image.ImageArchive;
+import belt.provision.image.NodeImage;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
@@ -32,7 +34,7 @@ class NodePlannerTest {
     private EngineSpec engine = new EngineSpec.FromDistribution();
     private BundleSource bundles = BundleSource.of(BUNDLE);
     private NodeSpec.TlsSource tls = NodeSpec.TlsSource.none();
-    private List<ImageArchive> images = List.of();
+    private List<NodeImage> images = List.of();
 
     private NodeSpec spec() {
         return new NodeSpec(
@@ -370,11 +372,22 @@ class NodePlannerTest {
 
     @Test
     void loadsAnImageUnlessTheEngineHasIt() {
-        images = List.of(new ImageArchive(Path.of("h.tar"), "hello:latest", "sha256:1"));
+        images = List.of(new ImageArchive(Path.of("h.tar"), "hello:latest", "sha256:1", "amd64"));
         TestFacts facts = converged(new TestFacts());
 
         assertThat(summaries(plan(facts))).containsExactly("load the image hello:latest");
         facts.image("hello:latest", "sha256:9 sha256:1");
+        assertThat(plan(facts).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aNodeOfAnotherArchitectureBuildsHelloOnce() {
+        var archive = new ImageArchive(Path.of("h.tar"), "hello:latest", "sha256:1", "arm64");
+        images = List.of(new HelloImage.ForNodes(Optional.of(archive)));
+        TestFacts facts = converged(new TestFacts());
+
+        assertThat(summaries(plan(facts))).containsExactly("build the image hello:latest");
+        facts.image("hello:latest", "sha256:9");
         assertThat(plan(facts).isEmpty()).isTrue();
     }
 

@@ -17,7 +17,7 @@ import belt.provision.NodeProvisioner.Provisioned;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.image.HelloImage;
-import belt.provision.image.ImageArchive;
+import belt.provision.image.NodeImage;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
@@ -49,7 +49,7 @@ class NodeProvisionerIT {
                     new NodeFileRenderer(),
                     new StepRunner(BundleCarrier.upload()));
 
-    private NodeSpec spec(Machine machine, NodeBundle bundle, List<ImageArchive> images) {
+    private NodeSpec spec(Machine machine, NodeBundle bundle, List<NodeImage> images) {
         var tls = new NodeSpec.TlsMaterial("CA\n", "CERT\n", Secret.of("KEY\n"));
         return new NodeSpec(
                 machine.name(),
@@ -80,7 +80,7 @@ class NodeProvisionerIT {
     void makesNodesAndFindsNothingToDoTheSecondTime() throws Exception {
         assumeTrue(Files.exists(BUSYBOX), "needs busybox: apt-get install busybox-static");
         NodeBundle bundle = FakeBundle.write(folder, "1.0");
-        var images = List.of(HelloImage.write(BUSYBOX, folder.resolve("hello.tar")));
+        List<NodeImage> images = List.of(HelloImage.write(BUSYBOX, folder.resolve("hello.tar")));
         try (var hosts = LocalMachines.make(folder.resolve("state"), "tini", "p1", "p2")) {
             List<NodeRequest> specs =
                     hosts.machines().stream()

@@ -3,15 +3,20 @@ package belt.provision.image;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.core.tar.TarOutput;
 import belt.provision.problem.ProvisionProblem;
+import belt.provision.step.Step;
+import belt.provision.system.NodePaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /// The image `hello` of the quickstart: a web server on port 80 whose page names the task and node that answered. It is
 /// built from a static busybox, without a registry and without an engine, and always has the same bytes.
@@ -28,6 +33,37 @@ public final class HelloImage {
     private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
     private HelloImage() {}
+
+    /// The image for any node. A node that cannot run the archive builds the image from its own system's busybox.
+    ///
+    /// @param archive empty if the operator's machine has no static busybox
+    public record ForNodes(Optional<ImageArchive> archive) implements NodeImage {
+        @Override
+        public String reference() {
+            return REFERENCE;
+        }
+
+        @Override
+        public Optional<Step> plan(String machine, String present) {
+            if (archive.isPresent() && archive.get().runsOn(machine)) {
+                return archive.get().plan(machine, present);
+            }
+            if (!present.isEmpty()) {
+                return Optional.empty();
+            }
+            ShellScript script =
+                    PackageScripts.programInstaller()
+                            .then(ShellScript.load(HelloImage.class, "build-hello.sh"))
+                            .with("start", START)
+                            .with("page", PAGE)
+                            .with("reference", REFERENCE)
+                            .with("engine_socket", NodePaths.ENGINE_SOCKET)
+                            .with("docker_socket", NodePaths.DOCKER_SOCKET);
+            return Optional.of(
+                    new Step.Exec(
+                            "build the image " + REFERENCE, script.text(), Duration.ofMinutes(10)));
+        }
+    }
 
     /// Whether this is a readable static busybox.
     public static boolean canBeMadeFrom(Path busybox) {
@@ -53,7 +89,7 @@ public final class HelloImage {
             String content = "sha256:" + Sha256.ofBytes(layer);
             byte[] config = config(architecture, content).getBytes(StandardCharsets.UTF_8);
             AtomicFile.of(archive).write(image(layer, config));
-            return new ImageArchive(archive, REFERENCE, content);
+            return new ImageArchive(archive, REFERENCE, content, architecture);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.IMAGE_UNREADABLE,

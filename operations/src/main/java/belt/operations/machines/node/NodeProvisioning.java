@@ -23,7 +23,9 @@ import belt.provision.NodeSpec;
 import belt.provision.NodeStage;
 import belt.provision.SysctlProfile;
 import belt.provision.WantedNetwork;
+import belt.provision.image.HelloImage;
 import belt.provision.image.ImageArchive;
+import belt.provision.image.NodeImage;
 import belt.provision.step.Plan;
 import belt.provision.step.StepEvent;
 import belt.provision.system.SystemRelease;
@@ -201,7 +203,7 @@ public final class NodeProvisioning {
         OperatorCa ca = certificates.operatorCa();
         certificates.ensureClientCertificate();
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();
-        List<ImageArchive> images = images(machines);
+        List<NodeImage> images = images(machines);
         int nodes = Math.max(machines.size(), cluster.inventory().machines().size());
         Function<Machine, WantedNetwork> networks = networks(machines);
         for (Machine machine : machines) {
@@ -337,7 +339,7 @@ public final class NodeProvisioning {
     private NodeSpec spec(
             Machine machine,
             WantedNetwork network,
-            List<ImageArchive> images,
+            List<NodeImage> images,
             int nodes,
             NodeSpec.TlsSource certificate) {
         boolean engine =
@@ -368,18 +370,19 @@ public final class NodeProvisioning {
         return HelloSource.isFor(machine) && (hello || machine.provider().equals("local"));
     }
 
-    /// The image `hello`; none where it cannot be made.
-    private List<ImageArchive> images(Collection<Machine> machines) {
+    /// The image `hello`, unless no service needs it and this host cannot make it.
+    private List<NodeImage> images(Collection<Machine> machines) {
         if (machines.stream().noneMatch(this::getsHello)) {
             return List.of();
         }
-        Optional<ImageArchive> hello = HelloSource.write(cluster.folder());
-        if (hello.isEmpty()) {
+        Optional<ImageArchive> archive = HelloSource.write(cluster.folder());
+        if (archive.isEmpty() && !hello) {
             out.warn(
                     "the machines get no image hello: it is made of the package "
                             + HelloSource.PACKAGE
                             + ", which this host lacks");
+            return List.of();
         }
-        return hello.stream().toList();
+        return List.of(new HelloImage.ForNodes(archive));
     }
 }
