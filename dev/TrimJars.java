@@ -61,6 +61,10 @@ public final class TrimJars {
         if (NATIVE.stream().noneMatch(name::endsWith)) {
             return true;
         }
+        // The command's jars are the same on every system; only JLine has native libraries.
+        if (name.startsWith("org/jline/")) {
+            return name.matches(".*/(Linux|Linux-musl|Mac)/(x86_64|arm64)/.*");
+        }
         String plain = name.toLowerCase(Locale.ROOT).replace('_', '-');
         boolean foreign =
                 List.of("win", "osx", "macos", "darwin", "kqueue", "sunos", "bsd", "aix").stream()

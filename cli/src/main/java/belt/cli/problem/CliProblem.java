@@ -14,8 +14,7 @@ public enum CliProblem implements ProblemCode {
     SELF_TEST(
             "cli.self-test-failed",
             "Mend what the lines that begin with BROKEN say, then run the test again"),
-    NO_BUNDLE(
-            "cli.no-node-bundle", "Build it on a machine of that architecture with ./belt version");
+    NO_BUNDLE("cli.no-node-bundle", "Use a distribution that dev/package built");
 
     private final String id;
     private final String fix;

@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
+import belt.core.shell.ShellScript;
 import belt.playbooks.PlaybookProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.Patience;
@@ -84,7 +85,7 @@ public record LocalNode(Path folder, Map<String, String> environment, boolean ro
         if (command.asRoot() && !target().isRoot()) {
             words.addAll(List.of("sudo", "-n"));
         }
-        words.addAll(List.of("/bin/sh", "-c", belt() + command.script()));
+        words.addAll(List.of("/bin/sh", "-c", compatibility() + belt() + command.script()));
         long began = System.nanoTime();
         try {
             var builder = new ProcessBuilder(words).directory(folder.toFile());
@@ -118,6 +119,12 @@ public record LocalNode(Path folder, Map<String, String> environment, boolean ro
             throw new BeltException.OperationFailed(
                     PlaybookProblem.TASK_FAILED, "localhost: cannot run a command: " + e, e);
         }
+    }
+
+    private static String compatibility() {
+        return "Linux".equals(System.getProperty("os.name"))
+                ? ""
+                : ShellScript.load(LocalNode.class, "gnu-tools.sh").text();
     }
 
     /// belt's own commands work on the cluster of the folder where the operator is, which may be another one.

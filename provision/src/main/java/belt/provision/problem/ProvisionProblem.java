@@ -44,7 +44,7 @@ public enum ProvisionProblem implements ProblemCode {
             "provision.no-private-address", "Restart the machine, then run the command again"),
     NO_BUNDLE(
             "provision.no-bundle",
-            "Build it with ./belt version on a host of the machine's architecture, then run the command again"),
+            "Use a distribution that dev/package built: it has the bundles for x86-64 and arm64"),
     BUNDLE_DAMAGED(
             "provision.bundle-damaged", "Copy or build the node bundle again, with its .sha256"),
     SERVICE_DID_NOT_START(

@@ -29,11 +29,11 @@ public final class Glibc {
                     "2.36",
                     "debian13",
                     "2.41",
-                    "(rocky|alma)linux8",
+                    "(rocky|alma)(linux)?8",
                     "2.28",
-                    "(rockylinux|almalinux|centosstream)9|amazonlinux2023",
+                    "((rocky|alma)(linux)?|centosstream)9|amazonlinux2023",
                     "2.34",
-                    "(rockylinux|almalinux|centosstream)10|ubuntu2404",
+                    "((rocky|alma)(linux)?|centosstream)10|ubuntu2404",
                     "2.39");
 
     private Glibc() {}
@@ -53,7 +53,7 @@ public final class Glibc {
 
     /// What a cloud's image has.
     public static String ofImage(String name) {
-        String plain = name.replaceAll("-x64$|[-.]", "");
+        String plain = name.replaceAll("-(x64|amd64|arm64)$|[-.]", "");
         return IMAGES.entrySet().stream()
                 .filter(each -> plain.matches(each.getKey()))
                 .map(Map.Entry::getValue)
@@ -68,7 +68,8 @@ public final class Glibc {
             throw new BeltException.InvalidInput(
                             ProvisionProblem.GLIBC_TOO_OLD,
                             who + " has glibc " + has + ", the node bundle's Java needs " + needed)
-                    .withDetail("nothing was changed");
+                    .withDetail(
+                            "nothing was changed; use a newer system, such as Debian 13 (glibc 2.41) or Ubuntu 24.04 (2.39)");
         }
     }
 }

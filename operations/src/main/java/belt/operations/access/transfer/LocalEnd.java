@@ -144,8 +144,10 @@ public final class LocalEnd implements End {
     private Process tar(String... words) throws IOException {
         var command = new ArrayList<String>(List.of("tar"));
         command.addAll(List.of(words));
-        Process process =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        // On macOS, tar would add a ._NAME file for each file with extended attributes.
+        builder.environment().put("COPYFILE_DISABLE", "1");
+        Process process = builder.start();
         running.add(process);
         return process;
     }

@@ -92,13 +92,7 @@ public final class NodeBundles implements NodeSpec.BundleSource {
         boolean nodes =
                 plan.batches().stream()
                         .anyMatch(batch -> !batch.spec().labels().containsKey(MachineLabels.BARE));
-        List<String> there =
-                folders.stream()
-                        .flatMap(folder -> archives(folder).stream())
-                        .filter(this::isWanted)
-                        .map(Archive::arch)
-                        .distinct()
-                        .toList();
+        List<String> there = current().stream().map(Archive::arch).distinct().toList();
         if (!nodes || there.isEmpty() || plan.platform().isEmpty()) {
             return;
         }
@@ -112,7 +106,7 @@ public final class NodeBundles implements NodeSpec.BundleSource {
                             "size %s is %s, and there is a node bundle for %s only"
                                     .formatted(size, arch, String.join(", ", there)))
                     .withDetail(
-                            "no machine was made; choose another size, or put such a bundle into "
+                            "no machine was made; choose another size, use a distribution that dev/package built, or put such a bundle into "
                                     + folders.getLast());
         }
         Glibc.require(
@@ -160,17 +154,25 @@ public final class NodeBundles implements NodeSpec.BundleSource {
                 _ -> newest(arch).map(each -> NodeBundle.open(each.file(), each.version(), arch)));
     }
 
-    /// The newest in the first folder that has any.
+    /// All architectures get the same version: the newest in the first folder that has any bundle.
     private Optional<Archive> newest(String arch) {
-        for (Path folder : folders) {
-            Optional<Archive> newest =
-                    archives(folder).stream()
-                            .filter(archive -> archive.arch().equals(arch) && isWanted(archive))
-                            .max(Comparator.comparing(Archive::version, NaturalOrder.INSTANCE));
-            if (newest.isPresent()) {
-                return newest;
-            }
-        }
-        return Optional.empty();
+        return current().stream().filter(archive -> archive.arch().equals(arch)).findFirst();
+    }
+
+    private List<Archive> current() {
+        List<Archive> all =
+                folders.stream()
+                        .flatMap(folder ->
+                                archives(folder).stream()
+                                        .filter(this::isWanted)
+                                        .sorted(
+                                                Comparator.comparing(
+                                                                Archive::version,
+                                                                NaturalOrder.INSTANCE)
+                                                        .reversed()))
+                        .toList();
+        return all.stream()
+                .filter(archive -> archive.version().equals(all.getFirst().version()))
+                .toList();
     }
 }

@@ -2,6 +2,8 @@ package belt.operations.workspace.cluster;
 
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -27,7 +29,13 @@ public final class CreatorLabel {
 
     private static String host() {
         try {
-            return Files.exists(HOST_NAME) ? Files.readString(HOST_NAME).strip() : "";
+            if (Files.exists(HOST_NAME)) {
+                return Files.readString(HOST_NAME).strip();
+            }
+            // InetAddress.getLocalHost would wait for a name server.
+            try (InputStream name = new ProcessBuilder("uname", "-n").start().getInputStream()) {
+                return new String(name.readAllBytes(), StandardCharsets.UTF_8).strip();
+            }
         } catch (IOException _) {
             return ""; // the user's name alone then
         }

@@ -83,7 +83,8 @@ public record Workspace(Path folder, Access access) {
     /// @throws BeltException.NotFound naming the nearest clusters
     public ClusterState require(String cluster) {
         Path path = folder.resolve(ClusterName.check(cluster));
-        if (ClusterState.isOne(path)) {
+        // A file system that ignores case also finds "Prod" for "prod", but providers' tags differ.
+        if (ClusterState.isOne(path) && clusters().contains(cluster)) {
             return new ClusterState(path, access);
         }
         String hint = Nearest.hint(cluster, clusters());

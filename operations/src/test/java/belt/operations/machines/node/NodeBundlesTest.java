@@ -60,6 +60,14 @@ class NodeBundlesTest {
     }
 
     @Test
+    void neverMixesVersionsAcrossArchitectures() throws IOException {
+        bundle("data/belt/bundle", "0.11.0", "aarch64");
+        assertThat(found(environment, "aarch64")).isEmpty();
+        bundle("data/belt/bundle", "0.10.0", "aarch64");
+        assertThat(found(environment, "aarch64")).contains("0.10.0");
+    }
+
+    @Test
     void findsAnotherVersionInTheOperatorsFolder() {
         var older = environment.with("BELT_NODE_VERSION", "0.8.0-rc1");
         NodeBundles.requireAny(older);

@@ -2,7 +2,7 @@
 # Creates a file or directory with a random name.
 : "${prefix?}" "${suffix?}" "${directory?}"
 set -e
-u=$(tr -dc a-z0-9 </dev/urandom | head -c 10)
+u=$(LC_ALL=C tr -dc a-z0-9 </dev/urandom | head -c 10)
 p=$prefix$u$suffix
 umask 077
 set -C

@@ -1,5 +1,6 @@
 package belt.provider.local;
 
+import belt.core.BeltException;
 import belt.provider.Capability;
 import belt.provider.MachineProvider;
 import belt.provider.Missing;
@@ -53,6 +54,9 @@ public final class LocalType implements ProviderType {
 
     @Override
     public List<Missing> preflight() {
+        if (!isLinux()) {
+            return List.of(linux());
+        }
         try {
             return host.preflight().check();
         } catch (InterruptedException e) {
@@ -63,7 +67,26 @@ public final class LocalType implements ProviderType {
 
     @Override
     public MachineProvider open(ProviderContext context) {
+        if (!isLinux()) {
+            throw new BeltException.Refused(LocalProblem.NOT_HERE, "local machines need Linux")
+                    .withDetail(linux().why())
+                    .withRemedy(linux().fix());
+        }
         ProviderOptions options = ProviderOptions.read(this, context);
         return new LocalProvider(this, host, context, LocalRequest.init(options));
+    }
+
+    private static boolean isLinux() {
+        return "Linux".equals(System.getProperty("os.name"));
+    }
+
+    private static Missing linux() {
+        return new Missing(
+                "Linux",
+                "local machines share the host's kernel, and this is "
+                        + System.getProperty("os.name")
+                        + "; use hetzner, digitalocean or aws, use generic with servers or virtual machines that you reach over SSH, or run belt inside a Linux virtual machine",
+                "belt help providers",
+                "");
     }
 }

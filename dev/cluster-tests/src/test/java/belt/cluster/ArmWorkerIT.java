@@ -1,0 +1,110 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The portable archive joins the emulated server `arm` to the x86 manager `node1`. Needs `dev/package` first.
+@Tag("full")
+@Tag("vm")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ArmWorkerIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /// Both services have the same source. Its page names the architecture of the node that built it.
+    private static final String COMPOSE =
+            """
+            services:
+              arm: {build: app, platform: linux/arm64, ports: ["8081:80"]}
+              x86: {build: app, ports: ["8080:80"]}
+            """;
+
+    private final Terminal sh = new Terminal();
+    private String address = "";
+
+    @BeforeAll
+    void deploy(@TempDir Path folder) throws IOException {
+        Needs.assumeMet();
+        sh.open(new Operator(Operator.CLONE, folder));
+        sh.ok(PortableArchiveIT.UNPACK + "; mkdir app");
+        sh.ok(
+                "belt cluster new --driver local lab; belt use lab; belt create 1gb node1; belt init node1; belt active node1");
+        address = sh.ok("\"$CLONE/dev/vm\" --arm64 on");
+        sh.ok(
+                "portable/belt create -d generic any arm --timeout 30m --define ssh-key=vm/key --define address="
+                        + address);
+        sh.ok("portable/belt swarm join node1 arm");
+        List.of("node1", "arm")
+                .forEach(node -> sh.ssh(node, "tar -cC /bin busybox | docker import - box"));
+        sh.operator().file("compose.yaml", COMPOSE);
+        sh.operator()
+                .file(
+                        "app/Dockerfile",
+                        """
+                        FROM box
+                        RUN ["/busybox", "sh", "-c", "/busybox uname -m >/built"]
+                        CMD ["/busybox", "httpd", "-f"]
+                        """);
+        sh.ok("portable/belt stack deploy -y -c compose.yaml site");
+    }
+
+    @AfterAll
+    void removeTheMachines() {
+        if (sh.isOpen()) {
+            System.out.println(
+                    sh.run("tail vm/console; belt ssh arm -- 'tail -n 60 /var/log/belt/*.log'"));
+            sh.run("\"$CLONE/dev/vm\" off; belt rm -y --accept-risk data-loss,lose-quorum node1");
+        }
+    }
+
+    @Test
+    void eachNodeServesThePortsOfBothBuilds() throws InterruptedException {
+        for (String node : List.of(address, sh.ok("belt ip node1"))) {
+            await("curl -sSm 5 " + node + ":8081/built", "aarch64");
+            await("curl -sSm 5 " + node + ":8080/built", "x86_64");
+        }
+    }
+
+    @Test
+    void tasksReachEachOtherByNameOverTheOverlay() throws InterruptedException {
+        String fetch =
+                "belt ssh %s -- 'docker exec $(docker ps -qf name=site_) /busybox timeout 20 /busybox wget -qO- %s/built'";
+        await(fetch.formatted("node1", "arm"), "aarch64");
+        await(fetch.formatted("arm", "x86"), "x86_64");
+    }
+
+    @Test
+    void aBuiltImageStaysOnItsArchitectureWhenTheClientDoesNotResolveIt()
+            throws InterruptedException {
+        String image =
+                sh.ok(
+                        "belt docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' site_x86");
+        sh.ok(
+                "belt docker service create -d --no-resolve-image --name again --replicas 3 "
+                        + image);
+        await("belt docker service ps --format '{{.Node}}' again | xargs", "node1 node1 node1");
+    }
+
+    @Test
+    void beltdLoadsItsNativeLibraries() {
+        assertThat(sh.ssh("arm", "cat /proc/$(pgrep -x java)/maps"))
+                .contains("netty_tcnative_linux_aarch_64", "conscrypt");
+    }
+
+    private void await(String script, String expected) throws InterruptedException {
+        Operator.await(
+                expected + " from " + script,
+                () -> sh.run(script),
+                result -> result.out().strip().equals(expected),
+                TIMEOUT);
+    }
+}
