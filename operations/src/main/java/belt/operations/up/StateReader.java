@@ -8,6 +8,9 @@ import belt.core.Outcome;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.machines.creation.ClusterLedger;
+import belt.operations.machines.creation.Creation;
+import belt.operations.machines.creation.Stage;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -16,6 +19,7 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.image.HelloImage;
+import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,15 +42,7 @@ public record StateReader(
     /// @param save whether the inventory may be brought up to date: only with the lock
     public CurrentState currentState(ClusterFile file, boolean hello, boolean save)
             throws InterruptedException {
-        MachineListing.Look look = listing.look(save);
-        // a machine that disappeared before it ever ran is still part of its unfinished order
-        List<Machine> machines =
-                look.machines().stream()
-                        .filter(each ->
-                                each.state() != MachineState.NEW
-                                        || UnfinishedOrders.isHalfMade(each)
-                                        || !look.vanished().contains(each.id()))
-                        .toList();
+        List<Machine> machines = withoutFailedOrders(listing.look(save));
         List<Machine> active =
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)
@@ -71,6 +67,26 @@ public record StateReader(
                 withoutHello(file, hello, answering),
                 mapping.map(each -> nodes(each, answering)).orElse(Map.of()),
                 manager.map(StateReader::services).orElse(Map.of()));
+    }
+
+    /// Leaves out cloud machines that `up` ordered, and that failed or disappeared before they ever ran. They count as missing, and
+    /// are cleaned up with their unfinished order.
+    private List<Machine> withoutFailedOrders(MachineListing.Look look) {
+        Set<String> starting =
+                Creation.unfinished(ClusterLedger.of(cluster, clock), clock).stream()
+                        .filter(creation -> "up".equals(creation.beginning().get("command")))
+                        .flatMap(creation -> creation.items().stream())
+                        .filter(item -> !item.stage().isAtLeast(Stage.ADDRESSED))
+                        .map(item -> item.batch() + "/" + item.name())
+                        .collect(Collectors.toSet());
+        var machines = new ArrayList<>(look.machines());
+        machines.removeIf(each ->
+                starting.contains(each.batch() + "/" + each.name())
+                        && (each.state() == MachineState.FAILED
+                                || look.vanished().contains(each.id()))
+                        && !MachineListing.isInstant(each.provider())
+                        && !Files.exists(cluster.serverCertificate(each.name())));
+        return machines;
     }
 
     /// Older versions recorded no node ids. An id that was found by name is recorded once the machine confirms it.

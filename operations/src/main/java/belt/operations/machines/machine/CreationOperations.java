@@ -268,7 +268,7 @@ public final class CreationOperations {
         ledger.remove(
                 ledger.machines().stream()
                         .filter(each ->
-                                each.state() == MachineState.NEW
+                                !Files.exists(cluster.serverCertificate(each.name()))
                                         && batches.contains(each.batch())
                                         && cancelled.contains(each.name()))
                         .toList());

@@ -91,16 +91,21 @@ public record Quote(Map<String, Offer> offers) {
             List<String> names = uncovered(batch);
             if (!names.isEmpty()) {
                 Offer shown = offers.get(names.getFirst());
+                if (shown == null) {
+                    throw new BeltException.Conflict(
+                                    StateProblem.OUTDATED,
+                                    NameRanges.of(names)
+                                            + " must be ordered again, which the plan did not show")
+                            .withDetail(
+                                    "the machines of an earlier order failed to start or no longer exist");
+                }
                 throw new BeltException.Conflict(
                                 StateProblem.OUTDATED,
                                 "the provider's offer for "
                                         + NameRanges.of(names)
                                         + " changed after the plan was shown")
                         .withDetail(
-                                "planned: "
-                                        + (shown == null ? "no purchase" : shown.text())
-                                        + "\nnow: "
-                                        + Offer.of(batch).text());
+                                "planned: " + shown.text() + "\nnow: " + Offer.of(batch).text());
             }
         }
     }

@@ -69,6 +69,9 @@ public final class GeneratedCluster {
         for (int i = 1; i <= workers; i++) {
             cluster.machines.put("w" + i, new TreeMap<>(keys));
         }
+        if (provider.equals("aws")) { // the default VPCs of two regions overlap
+            cluster.set(cluster.names(), "region", keys.getOrDefault("region", ""));
+        }
         return cluster;
     }
 

@@ -23,7 +23,7 @@ public final class SimulatedOperator {
             Pattern.compile("size ([\\w.-]+) in region ([\\w-]+)");
     private static final Pattern IMAGE =
             Pattern.compile(
-                    "(?:there are|did you mean|available instead:) .*?((?:debian|ubuntu)[\\w.-]+)");
+                    "(?:there are|it has|did you mean|available instead:) .*?((?:debian|ubuntu)[\\w.-]+)");
 
     /// @param output standard output and standard error
     public record Result(int exit, String output) {}
