@@ -42,6 +42,9 @@ record ClusterSelfTest(
     /// Many full packets, which do not arrive if an MTU is wrong.
     private static final int TRANSFER_BYTES = 1_000_000;
 
+    private static final String SERVER_COMMAND =
+            "busybox head -c " + TRANSFER_BYTES + " /dev/zero >/www/large && exec hello";
+
     /// Skips the remaining steps after a failure.
     void run(Consumer<Step.Finding> findings) throws InterruptedException {
         boolean failed = false;
@@ -108,11 +111,11 @@ record ClusterSelfTest(
                     """
                     %1$s:
                       image: hello
-                      entrypoint: [sh, -c, "busybox head -c %2$s /dev/zero >/www/large && exec hello"]
+                      entrypoint: [sh, -c, %2$s]
                       ports: ["%3$s:80"]
                       deploy: {placement: {constraints: [node.role==%1$s]}}
                     """
-                            .formatted(role, TRANSFER_BYTES, port(role))
+                            .formatted(role, quoted(SERVER_COMMAND), port(role))
                             .indent(2));
         }
         files.write("belt.yaml", cluster.toString());
