@@ -215,10 +215,13 @@ class GroupsTest {
         cluster.hosts().nodes().node("pool1").powerOff();
         running.start();
 
-        awaitLater("given up after 3 attempts");
+        awaitLater("adds pool2");
+        awaitLater("pool2 has not joined");
+        guests.joining(true);
+        awaitLater("removes pool1: dead");
 
-        awaitWhy("pool", "pool1 is dead, and stays until a replacement can be bought");
-        assertThat(guests.names()).containsExactly("pool1");
+        awaitPool("pool2");
+        assertThat(controller.errSoFar()).containsSubsequence("done after", "removes pool1: dead");
     }
 
     @Test
