@@ -84,6 +84,21 @@ class TeamFirewallIT extends SharedCluster {
         ok("belt operator revoke ada; belt operator revoke ci; belt up -y");
         bed.moveOperator(ADA);
         assertThat(List.of(reaches(manager, 2376), reaches(manager, 22))).containsOnly(false);
+
+        operator.file(
+                "agree.py",
+                """
+                import os, pty
+                def agree(terminal):
+                    text = os.read(terminal, 65536)
+                    if b"[y/N]" in text:
+                        os.write(terminal, b"y\\n")
+                    return text
+                pty.spawn(["belt", "node", "ls"], agree)
+                """);
+        assertThat(ok("timeout 90 python3 agree.py"))
+                .contains("Update the firewall for your address now?");
+        ok("belt node ls");
     }
 
     /// The archive links to this clone's launcher; `PortableArchiveIT` tests the real one.
