@@ -14,6 +14,8 @@ import belt.model.NodeDescription;
 import belt.model.NodeVolumes;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
+import belt.operations.workspace.cluster.ProviderSetting;
+import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.state.Journal;
 import belt.operations.workspace.state.Workspace;
 import java.time.Duration;
@@ -47,6 +49,9 @@ class GroupsTest {
     void begin() throws Exception {
         cluster = HostedCluster.startAlone();
         guests = cluster.hosts().guests();
+        // These tests store their groups without belt up, which would accept the provider.
+        new SharedSettings(Workspace.find(cluster.folder()).require("demo"))
+                .accept(ProviderSetting.findChoice("booting").stream().toList());
         controller = cluster.operator();
         controller.clock = () -> Instant.now().plus(ahead.get());
         running = Thread.ofPlatform().unstarted(() -> controller.run("cluster", "autoscale"));
