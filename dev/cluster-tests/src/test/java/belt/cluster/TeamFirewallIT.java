@@ -139,7 +139,7 @@ class TeamFirewallIT extends SharedCluster {
                                         credential));
         for (String script :
                 SCRIPT.matcher(section).results().map(each -> each.group(1)).toList()) {
-            logged(runner, script).succeeds();
+            bash(runner, script).succeeds();
         }
         assertThat(sh("grep -rlE 'PRIVATE KEY|belt1[.]' " + name).code())
                 .as("grep finds no key")
@@ -155,15 +155,11 @@ class TeamFirewallIT extends SharedCluster {
     }
 
     private Operator.Result sh(String script) throws Exception {
-        return logged(operator, "PATH='" + Operator.CLONE + "':$PATH; " + script);
+        return bash(operator, "PATH='" + Operator.CLONE + "':$PATH; " + script);
     }
 
-    private static Operator.Result logged(Operator who, String script) throws Exception {
-        long start = System.nanoTime();
-        Operator.Result result = who.run(List.of("bash", "-ec", script));
-        System.err.printf(
-                "%s (%d ms)%n%s", script, (System.nanoTime() - start) / 1_000_000, result.err());
-        return result;
+    private static Operator.Result bash(Operator who, String script) throws Exception {
+        return who.run(List.of("bash", "-ec", script));
     }
 
     @Override
