@@ -184,6 +184,9 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     ///
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
+        if (update.full()) {
+            standby.daemonStarted();
+        }
         lock.lock();
         try {
             NetworkUpdate near = withinSite(held.keep(update, table, System.nanoTime()));

@@ -30,9 +30,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Type;
 
 /// Listens on the gateway address of each network, inside the network's own namespace, and resolves names: the
 /// cluster's own from the index, all others through the node's name servers. The engine's resolver in each container
@@ -89,6 +92,9 @@ public final class NameServer implements AutoCloseable {
         if (binding.equals(bindings.get(network.id()))) {
             return; // new sockets would lose the queries in progress
         }
+        if (!network.spec().ingress()) {
+            warmUp(network.id());
+        }
         close(network.id());
         List<Sockets> bound =
                 namespace.call(() -> {
@@ -102,6 +108,23 @@ public final class NameServer implements AutoCloseable {
                 network.id(),
                 bound.stream().flatMap(each -> serve(network.id(), each).stream()).toList());
         bindings.put(network.id(), binding);
+    }
+
+    /// Loads the code of an answer before a client has to wait for it. Asks neither the leader nor an external server.
+    private void warmUp(String network) {
+        var asker = new Asker("", List.of(new NameIndex.Scope(network, "", false)), false);
+        String name = index.names(network).stream().findFirst().orElse("tasks");
+        try {
+            byte[] query =
+                    Message.newQuery(
+                                    org.xbill.DNS.Record.newRecord(
+                                            Name.fromString(name, Name.root), Type.A, DClass.IN))
+                            .toWire();
+            answers.to(new Message(query), asker)
+                    .ifPresent(reply -> reply.toWire(PLAIN_DATAGRAM_BYTES));
+        } catch (IOException e) {
+            LOG.debug("cannot warm up with the name {}: {}", name, e.toString());
+        }
     }
 
     private record Binding(Path namespace, List<String> gateways) {}

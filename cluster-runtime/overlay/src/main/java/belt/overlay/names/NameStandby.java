@@ -64,6 +64,7 @@ public final class NameStandby {
     private final Set<String> opened = ConcurrentHashMap.newKeySet();
     private final Set<String> preferred = ConcurrentHashMap.newKeySet();
     private boolean handedOver;
+    private volatile boolean daemonStarted;
     private volatile String problem = "";
 
     /// @param directory for the processes' files; all users must be able to reach it
@@ -114,6 +115,11 @@ public final class NameStandby {
         }
     }
 
+    /// Allows the warm-up to end early for names that only beltd resolves. Before this call, that would make lookups of all other names time out.
+    public void daemonStarted() {
+        daemonStarted = true;
+    }
+
     private static List<String> gateways(Network network) {
         return network.subnets().stream().map(Network.Subnet::gateway).toList();
     }
@@ -150,8 +156,9 @@ public final class NameStandby {
             try {
                 Map<StandbyView, List<String>> views = views(clients, problems);
                 if (warmUp.passed()
-                        || !problems.isEmpty()
-                        || needsNameServer(clients, views.keySet())) {
+                        || (daemonStarted
+                                && (!problems.isEmpty()
+                                        || needsNameServer(clients, views.keySet())))) {
                     preferred.remove(network);
                 }
                 serve(clients.network(), views);

@@ -33,11 +33,14 @@ record StandbyRules(List<String> gateways, Map<Integer, List<String>> clients) {
         return families().map(this::table).collect(Collectors.joining());
     }
 
-    /// Passes new queries on although beltd still listens. This expires, since an older beltd may start next.
+    /// Passes new queries on although beltd still listens. This expires, since an older beltd may start next. The set is flushed
+    /// first, so that an earlier handover does not leave its shorter timeout in place.
     String handover(Duration time) {
         return families()
                 .map(family ->
-                        "add element "
+                        "flush set "
+                                + family
+                                + " belt_names draining\nadd element "
                                 + family
                                 + " belt_names draining { 53 timeout "
                                 + Math.max(1, time.toSeconds())

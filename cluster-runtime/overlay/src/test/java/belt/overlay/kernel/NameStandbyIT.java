@@ -277,6 +277,7 @@ class NameStandbyIT {
             standby.update(NameStandbyIT::clients);
             assertThat(ask(app, GATEWAY, "outside.test", Type.A, false))
                     .isEqualTo("NOERROR [192.0.2.7]");
+            standby.daemonStarted();
             var starting =
                     new Endpoint(
                             ENDPOINTS.get(1).key(),
@@ -304,6 +305,20 @@ class NameStandbyIT {
             index.apply(Tables.endpoints(List.of(second), List.of()));
             standby.update(NameStandbyIT::clients);
             assertThat(ask(app, GATEWAY, "outside.test", Type.A, false)).isEqualTo("SERVFAIL []");
+        }
+    }
+
+    @Test
+    void anIncompleteStandbyAnswersUntilTheDaemonHasStarted() throws Exception {
+        standby = start(NameStandby.DNSMASQ, "127.0.0.1");
+        standby.opening(SHOP);
+        try (NameServer _ = listen()) {
+            standby.update(NameStandbyIT::clients);
+            // Only dnsmasq answers an unknown name without a dot by itself.
+            assertThat(ask(app, GATEWAY, "unknown", Type.A, false)).isEqualTo("NXDOMAIN []");
+            standby.daemonStarted();
+            standby.update(NameStandbyIT::clients);
+            assertThat(ask(app, GATEWAY, "unknown", Type.A, false)).isEqualTo("SERVFAIL []");
         }
     }
 
