@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.certificate.CertificateStatus;
@@ -15,6 +16,7 @@ import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +48,7 @@ final class CertStatus implements Command {
                                 .nodeArguments("[NODE…]")
                                 .example(
                                         "belt cert status",
-                                        "the operator's, and those of the nodes")
+                                        "the operator's, and those of nodes and routes")
                                 .note(
                                         "Nodes renew their certificates automatically. The node certificate is listed for nodes that answer.");
         return spec.note("Exit code 1 if one of them is not good.");
@@ -58,7 +60,18 @@ final class CertStatus implements Command {
         List<Machine> machines = nodes(call, clusterContext);
         var inspector = new AccessWiring(clusterContext).certificates();
         List<CertificateStatus> all =
-                live ? inspector.presented(machines) : inspector.recorded(machines);
+                new ArrayList<>(
+                        live ? inspector.presented(machines) : inspector.recorded(machines));
+        if (!live && call.arguments().isEmpty()) {
+            try {
+                all.addAll(inspector.ofRoutes());
+            } catch (BeltException e) {
+                // Machines that form no cluster have no routes.
+                if (all.stream().anyMatch(each -> each.kind() == CertificateStatus.Kind.NODE)) {
+                    call.out().warn("cannot list the certificates of routes: " + e.getMessage());
+                }
+            }
+        }
         call.out().list(view(call.io().clock()), all);
         boolean good = all.stream().allMatch(CertificateStatus::good);
         if (!good) {
@@ -85,6 +98,9 @@ final class CertStatus implements Command {
                 all.stream().filter(each -> !each.good() && !each.silent()).toList();
         if (bad.isEmpty()) {
             return "belt ls";
+        }
+        if (bad.stream().allMatch(each -> each.kind() == CertificateStatus.Kind.ROUTE)) {
+            return "belt why " + ShellWords.quote(bad.getFirst().owner());
         }
         List<String> nodes =
                 bad.stream()

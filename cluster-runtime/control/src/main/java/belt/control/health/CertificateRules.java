@@ -100,7 +100,7 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                                     "your certificate for " + host,
                                     certificate.expiresAt(),
                                     now));
-                } else if (isRenewalOverdue(certificate)) {
+                } else if (certificate.isRenewalOverdue(now)) {
                     found.accept(
                             expiring(
                                             host,
@@ -114,16 +114,6 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                 }
             }
         });
-    }
-
-    /// A short-lived certificate is always near its expiry.
-    private boolean isRenewalOverdue(HostCertificate certificate) {
-        return now.isAfter(
-                certificate
-                        .renewAt()
-                        .plus(
-                                Duration.between(certificate.renewAt(), certificate.expiresAt())
-                                        .dividedBy(20)));
     }
 
     private boolean isNear(Instant expiry) {

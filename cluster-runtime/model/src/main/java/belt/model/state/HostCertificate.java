@@ -4,6 +4,7 @@ import belt.model.ResourceAccess;
 import belt.model.ResourceAccess.Level;
 import belt.model.ResourceType;
 import belt.model.route.ProxyLabels;
+import java.time.Duration;
 import java.time.Instant;
 
 /// A certificate that the proxy serves. The secret content is its chain and private key in PEM.
@@ -15,6 +16,11 @@ public record HostCertificate(String host, Source source, Instant expiresAt, Ins
                     ResourceAccess.of(Level.READ, Level.LEADER)
                             .withRemove(Level.ADMIN)
                             .withMountedBy(ProxyLabels.SERVICE));
+
+    /// Whether the renewal has had time for several attempts.
+    public boolean isRenewalOverdue(Instant now) {
+        return now.isAfter(renewAt.plus(Duration.between(renewAt, expiresAt).dividedBy(20)));
+    }
 
     public sealed interface Source permits Issued, Supplied {}
 

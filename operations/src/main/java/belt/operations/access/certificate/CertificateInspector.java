@@ -1,10 +1,15 @@
 package belt.operations.access.certificate;
 
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.core.Words;
+import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
+import belt.model.state.HostCertificate;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.workspace.cluster.StoppedMachines;
@@ -25,8 +30,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -81,6 +88,37 @@ public final class CertificateInspector {
                                 .system()
                                 .findCertificateExpiry()
                                 .map(end -> CertificateStatus.ofNode(machine.name(), end, now())));
+    }
+
+    /// The certificates that the proxy serves for HTTPS routes, and those that it lacks.
+    ///
+    /// @throws BeltException if no manager answers
+    public List<CertificateStatus> ofRoutes() throws InterruptedException {
+        ClusterClient manager = apis.get().manager().client();
+        var hosts = new TreeMap<String, CertificateStatus>();
+        var served = new HashSet<String>();
+        for (ServiceSummary service : manager.services().list()) {
+            if (ProxyLabels.isProxy(service.labels())) {
+                service.spec().container().secrets().forEach(each -> served.add(each.id()));
+            }
+            Route.find(service.labels()).stream()
+                    .filter(Route::https)
+                    .map(Route::host)
+                    .forEach(host ->
+                            hosts.put(
+                                    host,
+                                    CertificateStatus.of(
+                                            host, CertificateStatus.Kind.ROUTE, null, now())));
+        }
+        if (!hosts.isEmpty()) {
+            manager.resources().list(HostCertificate.KIND).stream()
+                    .filter(each -> served.contains(each.secretId()))
+                    .forEach(each ->
+                            hosts.replace(
+                                    each.value().host(),
+                                    CertificateStatus.ofRoute(each.value(), now())));
+        }
+        return List.copyOf(hosts.values());
     }
 
     private List<CertificateStatus> collect(
@@ -170,7 +208,7 @@ public final class CertificateInspector {
                 switch (status.kind()) {
                     case CA -> "the cluster's operator CA";
                     case CLIENT -> "your certificate for the cluster";
-                    case SERVER, NODE -> "the certificate of " + status.owner();
+                    case SERVER, NODE, ROUTE -> "the certificate of " + status.owner();
                 };
         return whose
                 + " expires in "

@@ -1,5 +1,6 @@
 package belt.operations.access.certificate;
 
+import belt.model.state.HostCertificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One certificate of a cluster and what is wrong with it.
 ///
-/// @param owner `operator`, or a machine's name
+/// @param owner `operator`, a machine's name, or a route's host
 /// @param kind what it is for
 /// @param notAfter null if there is no certificate
 /// @param problem empty if it is good
@@ -27,7 +28,9 @@ public record CertificateStatus(
         /// A node's Docker API presents it.
         SERVER,
         /// A node presents it to other nodes.
-        NODE
+        NODE,
+        /// The proxy presents it for a host name.
+        ROUTE
     }
 
     /// Judges a certificate by its dates alone.
@@ -59,6 +62,22 @@ public record CertificateStatus(
     static CertificateStatus ofNode(String owner, Instant notAfter, Instant now) {
         return new CertificateStatus(
                 owner, Kind.NODE, notAfter, now.isAfter(notAfter) ? "expired" : "", false);
+    }
+
+    /// A certificate that the leader renews may be short-lived, so it expires soon only if its renewal is overdue.
+    static CertificateStatus ofRoute(HostCertificate certificate, Instant now) {
+        Instant end = certificate.expiresAt();
+        boolean soon =
+                !now.isBefore(end.minus(NOTICE))
+                        && (certificate.source() instanceof HostCertificate.Supplied
+                                || certificate.isRenewalOverdue(now));
+        String warning = soon ? "expires soon" : "";
+        return new CertificateStatus(
+                certificate.host(),
+                Kind.ROUTE,
+                end,
+                now.isBefore(end) ? warning : "expired",
+                false);
     }
 
     /// One that a node could not present.
