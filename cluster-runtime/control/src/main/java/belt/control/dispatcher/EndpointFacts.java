@@ -56,7 +56,9 @@ final class EndpointFacts {
     }
 
     /// The endpoints of a task on each of its networks; none if it is on no network.
-    static List<Endpoint> of(Task task, View view, Topology topology) {
+    ///
+    /// @param fallback see {@link FallbackTasks}
+    static List<Endpoint> of(Task task, View view, Topology topology, boolean fallback) {
         Node node = task.nodeId() == null ? null : view.node(task.nodeId()).orElse(null);
         if (node == null || !isOnNetworks(task)) {
             return List.of();
@@ -78,7 +80,7 @@ final class EndpointFacts {
                             plain(each),
                             task.serviceId(),
                             ingress ? List.of() : names, // nothing is resolved there
-                            serves(task, node),
+                            fallback || serves(task, node),
                             tunnelKey(network, node),
                             topology.peer(node)));
         }

@@ -32,6 +32,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
 
     private final Store store;
     private final Topology topology = new Topology();
+    private final FallbackTasks fallbacks = new FallbackTasks();
     private final LargeServices large;
     private final Audience audience;
     private final ServiceFeed services;
@@ -52,6 +53,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
         endpoints.clear();
         services.clear();
         topology.clear();
+        fallbacks.clear();
         store.read(view -> {
             view.nodes().forEach(node -> topology.changed(null, node));
             audience.ingress(ingress(view));
@@ -132,6 +134,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
                             Change.OfEverything _ -> {}
                 }
             }
+            fallbacks.review(view).forEach(task -> taskChanged(task, task, view));
             return true;
         });
     }
@@ -185,7 +188,13 @@ final class NetworkFeed implements EndpointFeed.Networks {
         if (!isReached(before) && !isReached(after)) {
             return;
         }
-        List<Endpoint> now = after == null ? List.of() : EndpointFacts.of(after, view, topology);
+        if (after == null && before != null) {
+            fallbacks.remove(before);
+        }
+        List<Endpoint> now =
+                after == null
+                        ? List.of()
+                        : EndpointFacts.of(after, view, topology, fallbacks.put(after, view));
         for (Endpoint endpoint : now) {
             endpoints.put(endpoint, view);
         }

@@ -25,16 +25,19 @@ final class GlobalReconciler {
     private final Decisions decisions;
     private final SlotKeeper keeper;
     private final Updater updater;
+    private final StrandedTasks stranded;
 
     GlobalReconciler(
             OrchestratorState orchestratorState,
             Decisions decisions,
             SlotKeeper keeper,
-            Updater updater) {
+            Updater updater,
+            StrandedTasks stranded) {
         this.orchestratorState = orchestratorState;
         this.decisions = decisions;
         this.keeper = keeper;
         this.updater = updater;
+        this.stranded = stranded;
     }
 
     /// Reconciles all nodes and slots.
@@ -92,7 +95,7 @@ final class GlobalReconciler {
 
     private void stop(ServiceSlots slots, Slot slot, boolean onlyEnded) {
         for (Task task : decisions.live(slot)) {
-            if (!onlyEnded || task.state().terminal()) {
+            if ((!onlyEnded && !stranded.keeps(slots.service(), task)) || task.state().terminal()) {
                 decisions.desire(slots, task, TaskState.SHUTDOWN);
             }
         }

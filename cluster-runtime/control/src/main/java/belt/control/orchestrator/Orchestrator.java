@@ -57,6 +57,7 @@ public final class Orchestrator implements ControlLoop {
             ReplicatedReconciler replicated,
             GlobalReconciler global,
             JobReconciler jobs,
+            StrandedTasks stranded,
             Set<ServiceSlots> touched) {
         static State of(Store store, Outbox outbox, InstantSource clock, TaskMoves moves) {
             var orchestratorState = new OrchestratorState(store, moves);
@@ -64,7 +65,8 @@ public final class Orchestrator implements ControlLoop {
             var timers = new Timers();
             var restarts = new RestartSupervisor(orchestratorState, decisions, timers);
             var updater = new Updater(orchestratorState, decisions, restarts, timers);
-            var keeper = new SlotKeeper(orchestratorState, decisions, restarts, updater);
+            var stranded = new StrandedTasks(store, orchestratorState);
+            var keeper = new SlotKeeper(orchestratorState, decisions, restarts, updater, stranded);
             return new State(
                     store,
                     orchestratorState,
@@ -73,8 +75,9 @@ public final class Orchestrator implements ControlLoop {
                     restarts,
                     updater,
                     new ReplicatedReconciler(decisions, keeper, updater),
-                    new GlobalReconciler(orchestratorState, decisions, keeper, updater),
+                    new GlobalReconciler(orchestratorState, decisions, keeper, updater, stranded),
                     new JobReconciler(orchestratorState, decisions, keeper),
+                    stranded,
                     new LinkedHashSet<>());
         }
     }
@@ -110,6 +113,7 @@ public final class Orchestrator implements ControlLoop {
                 Change.OfNode.class,
                 Change.OfService.class,
                 Change.OfResource.class,
+                Change.OfClaim.class,
                 Change.OfTask.class);
     }
 
@@ -125,11 +129,11 @@ public final class Orchestrator implements ControlLoop {
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
                 case Change.OfService(var before, var after) ->
                         serviceChanged(state, before, after);
+                case Change.OfClaim _ -> touchStranded(state);
                 case Change.OfCluster _,
                         Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
-                        Change.OfClaim _,
                         Change.OfResource _,
                         Change.OfEverything _ -> {}
             }
@@ -222,6 +226,7 @@ public final class Orchestrator implements ControlLoop {
             return;
         }
         touchTasksOn(state, node.id());
+        touchStranded(state);
         for (ServiceSlots slots : state.orchestratorState.services()) {
             if (slots.global()) {
                 Slot slot = slots.slotAt(new SlotKey(0, node.id()));
@@ -243,6 +248,12 @@ public final class Orchestrator implements ControlLoop {
                 || !before.status().address().equals(after.status().address());
     }
 
+    private static void touchStranded(State state) {
+        state.stranded
+                .takeServices()
+                .forEach(id -> touchWhole(state, state.orchestratorState.service(id)));
+    }
+
     private static void touchTasksOn(State state, NodeId node) {
         List<Task> there = state.store.read(view -> List.copyOf(view.tasksOn(node)));
         for (Task task : there) {
@@ -257,6 +268,7 @@ public final class Orchestrator implements ControlLoop {
     @Override
     public void decide() {
         State state = requireState();
+        state.stranded.startRound();
         state.timers.ring(clock.instant(), ring -> stage(state, ring));
         List<ServiceSlots> touched = List.copyOf(state.touched);
         state.touched.clear();

@@ -19,16 +19,19 @@ final class SlotKeeper {
     private final Decisions decisions;
     private final RestartSupervisor restarts;
     private final Updater updater;
+    private final StrandedTasks stranded;
 
     SlotKeeper(
             OrchestratorState orchestratorState,
             Decisions decisions,
             RestartSupervisor restarts,
-            Updater updater) {
+            Updater updater,
+            StrandedTasks stranded) {
         this.orchestratorState = orchestratorState;
         this.decisions = decisions;
         this.restarts = restarts;
         this.updater = updater;
+        this.stranded = stranded;
     }
 
     /// @param onlyUnfinished whether a task that was stopped by the orchestrator, and did not end by itself, is
@@ -41,7 +44,9 @@ final class SlotKeeper {
         }
         for (Task task : live) {
             decisions.renew(slots, task);
-            if (task.state().terminal() || orchestratorState.onInvalidNode(slots.service(), task)) {
+            if (task.state().terminal()
+                    || (orchestratorState.onInvalidNode(slots.service(), task)
+                            && !stranded.keeps(slots.service(), task))) {
                 restarts.restart(slots, slot, task);
             }
         }

@@ -17,6 +17,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.store.Action;
 import java.time.Duration;
@@ -93,6 +94,7 @@ class ClaimsTest {
     void aTaskWaitsForItsNodeAlsoUnderAnotherLeader() {
         ServiceId db = create("db", 1, "data");
         VolumeClaim claim = claim("data");
+        cluster.end(cluster.running(db).getFirst(), TaskState.FAILED);
         cluster.down(claim.node());
         cluster.pass(RESTART);
         cluster.stopLeading();

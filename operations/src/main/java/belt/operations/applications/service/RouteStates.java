@@ -158,7 +158,7 @@ public final class RouteStates {
         if (ready.stage() != Stage.SERVED || !route.redirect().isEmpty()) {
             return ready;
         }
-        return service.running() > 0
+        return service.running() > 0 || hasStrandedTask(service)
                 ? probes.check(ready, client, serving)
                 : new RouteState(
                         service.name(),
@@ -169,6 +169,12 @@ public final class RouteStates {
                                 + service.name()
                                 + " has no running task",
                         "");
+    }
+
+    /// A task that is kept on a down node is not counted as running, but may respond.
+    private boolean hasStrandedTask(ServiceSummary service) {
+        return client.tasks().sample(service, Map.of()).tasks().stream()
+                .anyMatch(task -> task.running() && task.desired() == TaskState.RUNNING);
     }
 
     private String leadersLog() {

@@ -13,19 +13,21 @@ import belt.operations.access.api.NodeIndex;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Why the node of a claimed volume takes no task, and the command that helps.
 record ClaimReason(String reason, String next) {
     /// @param tasks of the service, in any state
+    /// @param stranded those that are kept on nodes that are down
     static Optional<ClaimReason> find(
             ClusterClient client,
             ServiceSummary service,
             List<TaskSummary> tasks,
+            List<TaskSummary> stranded,
             NodeIndex nodes) {
         var volumes = new ServiceVolumes(service.spec());
         List<List<String>> waiting =
-                tasks.stream()
-                        .filter(Reasons::isUnplaced)
+                Stream.concat(tasks.stream().filter(Reasons::isUnplaced), stranded.stream())
                         .map(task -> volumes.usedIn(task.slot()))
                         .filter(names -> !names.isEmpty())
                         .distinct()

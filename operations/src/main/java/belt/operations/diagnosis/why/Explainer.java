@@ -13,6 +13,7 @@ import belt.core.Nearest;
 import belt.core.Words;
 import belt.core.spot.SpotLabels;
 import belt.model.Availability;
+import belt.model.NodeState;
 import belt.model.Reachability;
 import belt.model.Role;
 import belt.model.TaskState;
@@ -228,7 +229,7 @@ public final class Explainer {
                                 + complete
                                 + " complete"
                                 + JobRun.findNext(service).map(next -> "; " + next).orElse("")
-                        : running(sample)
+                        : (running(sample) - stranded(service, tasks).size())
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
@@ -264,6 +265,24 @@ public final class Explainer {
         reasons.addAll(BackupHealth.explain(client, services, service, clock.instant()));
         return new Explanation(
                 why.kind(), why.name(), why.state(), reasons, why.nodes(), why.next());
+    }
+
+    /// The tasks that the leader keeps on nodes that are down. Reads no nodes for a service that has all its replicas.
+    private List<TaskSummary> stranded(ServiceSummary service, List<TaskSummary> tasks) {
+        List<TaskSummary> running =
+                tasks.stream()
+                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
+                        .toList();
+        if (service.running() >= Math.max(1, service.desired())) {
+            return List.of();
+        }
+        nodes.read(running.stream().map(TaskSummary::nodeId).toList());
+        return running.stream()
+                .filter(task ->
+                        nodes.find(task.nodeId())
+                                .filter(node -> node.state() == NodeState.DOWN)
+                                .isPresent())
+                .toList();
     }
 
     private static long running(TaskSummary.Sample sample) {
@@ -352,6 +371,14 @@ public final class Explainer {
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
         var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
         reasons.addAll(Reasons.ofOmitted(sample.omitted()));
+        List<TaskSummary> stranded = stranded(service, tasks);
+        if (!stranded.isEmpty()) {
+            reasons.add(
+                    name(stranded.getFirst())
+                            + " may still be running"
+                            + on(stranded.getFirst())
+                            + ", which is down; no other node can run it, so it gets connections while no other task does");
+        }
         // by these tasks: the service's own count was read before them
         boolean whole = running(sample) >= (kind.equals("task") ? 1 : service.desired());
         List<TaskSummary> ended =
@@ -373,7 +400,7 @@ public final class Explainer {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
-        Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, nodes);
+        Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, stranded, nodes);
         claim.map(ClaimReason::reason).ifPresent(reasons::add);
         if (claim.isEmpty() && !verdicts.isEmpty() && !service.spec().mode().isPerNode()) {
             reasons.addAll(groups().ofAll());

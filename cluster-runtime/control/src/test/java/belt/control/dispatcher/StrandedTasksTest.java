@@ -1,0 +1,92 @@
+package belt.control.dispatcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.api.NetworkMessage;
+import belt.core.ClaimLabel;
+import belt.model.NodeId;
+import belt.model.ServiceId;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.VolumeClaim;
+import belt.overlay.table.NetworkTable;
+import belt.store.Action;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tasks on a down node, as the other nodes see them.
+class StrandedTasksTest extends FedNodes {
+    private NodeId node(int index) {
+        return List.copyOf(told.keySet()).get(index);
+    }
+
+    private List<String> serving() {
+        cluster.pass(Duration.ofSeconds(10));
+        turn();
+        NetworkTable table = table(cluster.node(node(3)));
+        assertThat(sets(table.all())).isEqualTo(sets(anew(node(3))));
+        return table.endpoints("n-ingress").stream()
+                .filter(NetworkMessage.Endpoint::serving)
+                .map(each -> each.key().id())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPinnedTaskKeepsServingAndIsNotRestarted(boolean global) {
+        ServiceSpec spec = service("web", 1, 8080).withConstraints(List.of("node.hostname==n0"));
+        ServiceId web = create(global ? spec.withMode(new ServiceMode.Global()) : spec);
+        List<String> before = serving();
+        cluster.down(node(0));
+        assertThat(serving()).hasSize(1).isEqualTo(before);
+        cluster.stopLeading();
+        cluster.lead();
+        assertThat(serving()).isEqualTo(before);
+        cluster.up(node(0));
+        assertThat(serving()).isEqualTo(before);
+        assertThat(cluster.tasks(web)).hasSize(1);
+    }
+
+    @Test
+    void aReplacedTaskNeverServesAgain() {
+        cluster.down(node(1));
+        create(
+                service("web", 1, 8080)
+                        .withConstraints(List.of("node.hostname!=n2", "node.hostname!=n3")));
+        List<String> first = serving();
+        cluster.down(node(0));
+        assertThat(serving()).isEqualTo(first);
+        cluster.up(node(1));
+        List<String> second = serving();
+        assertThat(second).hasSize(1).isNotEqualTo(first);
+        cluster.down(node(1));
+        assertThat(serving()).isEqualTo(second);
+    }
+
+    @Test
+    void aTaskWithAClaimIsTheLastResortUntilItsVolumeMoves() {
+        for (int slot = 1; slot <= 2; slot++) {
+            cluster.propose(
+                    new Action.PutClaim(
+                            VolumeClaim.of("data" + slot, cluster.node(node(slot))), 0));
+        }
+        create(service("db", 2, 8080).withLabel(ClaimLabel.NAME, "data{{.Task.Slot}}"));
+        assertThat(serving()).hasSize(2);
+        cluster.down(node(1));
+        List<String> second = serving();
+        assertThat(second).hasSize(1);
+        cluster.down(node(2));
+        assertThat(serving()).hasSize(2);
+        cluster.up(node(2));
+        assertThat(serving()).isEqualTo(second);
+        cluster.down(node(2));
+        cluster.propose(
+                new Action.PutClaim(
+                        VolumeClaim.of("data1", cluster.node(node(1))).withMoving(true),
+                        Action.ANY_VERSION));
+        assertThat(serving()).isEqualTo(second);
+    }
+}
