@@ -1,8 +1,10 @@
 package belt.agent.health;
 
+import belt.agent.task.RunningTask;
 import belt.api.Message;
 import belt.api.SessionMessage;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.model.health.NodeWarning;
 import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
@@ -21,15 +23,19 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks the node twice a minute, and tells the leader when its warnings change.
+/// Checks the node twice a minute and its proxy more often, and tells the leader when its warnings change.
 public final class WarningReporter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarningReporter.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration WITH_PROXY = Duration.ofSeconds(5);
+    private static final Duration WITHOUT_PROXY = Duration.ofSeconds(15);
 
     private final Optional<ResourceProbe> resources;
+    private final ProxyProbe proxy;
     private final CurrentIdentity identity;
     private final Path tlsDir;
     private final Predicate<Message> leader;
@@ -40,11 +46,13 @@ public final class WarningReporter implements AutoCloseable {
     /// @param leader sends a message; false if there is no session
     public WarningReporter(
             Optional<ResourceProbe> resources,
+            Supplier<List<RunningTask>> tasks,
             CurrentIdentity identity,
             Path tlsDir,
             Predicate<Message> leader,
             InstantSource clock) {
         this.resources = resources;
+        this.proxy = new ProxyProbe(tasks);
         this.identity = identity;
         this.tlsDir = tlsDir;
         this.leader = leader;
@@ -62,10 +70,18 @@ public final class WarningReporter implements AutoCloseable {
 
     private void run() {
         List<NodeWarning> sent = List.of();
+        List<NodeWarning> measured = List.of();
+        Deadline due = Deadline.in(INTERVAL);
         while (true) {
             try {
-                boolean newSession = newSessions.tryAcquire(INTERVAL.toSeconds(), TimeUnit.SECONDS);
-                List<NodeWarning> current = identity.find().map(this::measure).orElse(List.of());
+                Duration pause = proxy.hasProxy() ? WITH_PROXY : WITHOUT_PROXY;
+                boolean newSession = newSessions.tryAcquire(pause.toSeconds(), TimeUnit.SECONDS);
+                if (newSession || due.passed()) {
+                    due = Deadline.in(INTERVAL);
+                    measured = identity.find().map(this::measure).orElse(List.of());
+                }
+                List<NodeWarning> current = new ArrayList<>(measured);
+                current.addAll(proxy.check());
                 if ((!current.equals(sent) || (newSession && !current.isEmpty()))
                         && leader.test(new SessionMessage.Warnings(current))) {
                     sent = current;

@@ -54,6 +54,10 @@ public final class TaskSockets {
                 port);
     }
 
+    public Socket connectLoopback(int port) throws IOException, InterruptedException {
+        return connect(LOOPBACK, port);
+    }
+
     /// Connects as a published port does. Loopback is excluded, because programs such as PostgreSQL trust clients from there.
     Socket connect(int port) throws IOException, InterruptedException {
         return connect(addresses(), port);

@@ -166,7 +166,8 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void checkServices(View view, Instant now, Consumer<Condition> found) {
         tasks.refresh(view);
-        var services = new ServiceRules(view, tasks, now, found);
+        var services =
+                new ServiceRules(view, tasks, new BackendFailures(view, warnings), now, found);
         Optional<Duration> proxyOutage = services.findProxyOutage();
         var jobs = new JobRules(view, tasks, now, found);
         var httpsHosts = new HashMap<String, String>();

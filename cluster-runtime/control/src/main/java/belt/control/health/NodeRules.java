@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The conditions of nodes, and of the autoscaler that provides them.
 record NodeRules(View view, Instant now, Consumer<Condition> found) {
@@ -62,11 +63,13 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
                                     + name
                                     + " is unreachable and does not count towards the quorum"));
         }
-        warnings.forEach(warning -> found.accept(condition(name, warning)));
+        warnings.forEach(warning -> Optional.ofNullable(condition(name, warning)).ifPresent(found));
     }
 
-    private Condition condition(String node, NodeWarning warning) {
+    /// Null for a warning that {@link ServiceRules} evaluates.
+    private @Nullable Condition condition(String node, NodeWarning warning) {
         return switch (warning) {
+            case NodeWarning.Backend _ -> null;
             case NodeWarning.Disk(var path, var percent) ->
                     disk(node, path, "is " + percent + "% full", "df -h");
             case NodeWarning.Inodes(var path, var percent) ->

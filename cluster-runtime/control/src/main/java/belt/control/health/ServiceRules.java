@@ -17,7 +17,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The conditions of long-running services and their routes.
-record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> found) {
+record ServiceRules(
+        View view,
+        TaskIndex tasks,
+        BackendFailures failures,
+        Instant now,
+        Consumer<Condition> found) {
     void check(Service service) {
         String name = service.spec().name();
         TaskHistory history = tasks.history(service);
@@ -77,7 +82,7 @@ record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition>
     void checkRoute(Service service, Route route, Optional<Duration> proxyOutage) {
         String name = service.spec().name();
         TaskIndex.Counts backends = tasks.counts(view, service);
-        if (backends.running() == 0 && route.redirect().isEmpty()) {
+        if (backends.running() == 0 && route.redirect().isEmpty() && !hasStrandedTask(service)) {
             found.accept(
                     Condition.of(
                                     ProblemKind.ROUTE_NO_BACKEND,
@@ -89,6 +94,12 @@ record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition>
                                             + name
                                             + " is running")
                             .after(threshold(service, backends.starting() > 0)));
+        } else if (route.redirect().isEmpty()) {
+            // Each new task gets the full time to listen, and the wait for a first task does not
+            // count.
+            failures.find(service, route)
+                    .map(each -> each.withProgress(tasks.history(service).starts() + 1))
+                    .ifPresent(found);
         }
         proxyOutage.ifPresent(threshold ->
                 found.accept(
@@ -123,6 +134,15 @@ record ServiceRules(View view, TaskIndex tasks, Instant now, Consumer<Condition>
                         tasks.counts(view, proxy).starting() > 0 && !isCrashLooping(proxy)
                                 ? Condition.SLOW
                                 : Condition.BRIEF);
+    }
+
+    /// For a service without running tasks on live nodes. Only the proxy can tell whether a task on a down node still responds.
+    private boolean hasStrandedTask(Service service) {
+        return view.countOf(service.id(), TaskState.RUNNING) > 0
+                && view.tasksOf(service.id()).stream()
+                        .anyMatch(task ->
+                                task.state() == TaskState.RUNNING
+                                        && task.desired() == TaskState.RUNNING);
     }
 
     private boolean isCrashLooping(Service service) {

@@ -2,6 +2,7 @@ package belt.control.https;
 
 import belt.core.BeltException;
 import belt.model.FileKind;
+import belt.model.route.BackendChecks;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
@@ -49,7 +50,7 @@ record ProxyConfig(
         for (int i = 0; i < entries.size(); i++) {
             text.append(backends("route" + i, entries.get(i)));
         }
-        text.append(probeFrontend());
+        text.append(checks()).append(probeFrontend());
         // port 80 comes last: a task counts as running once that is open
         if (!certificates.isEmpty()) {
             text.append(frontend(true));
@@ -181,8 +182,26 @@ record ProxyConfig(
         lines.add("http-request set-var(txn.host) req.hdr(host)");
         lines.add("http-request replace-header Host ^[*](.*) 'belt-probe\\1'");
         lines.add("http-response return status 204");
+        lines.add("use_backend checks unless { req.hdr(host) -m found }");
         lines.addAll(routing(true));
         return section("frontend probe", lines);
+    }
+
+    /// See {@link BackendChecks}. These servers get no requests, so a failed check never keeps traffic from a service that has recovered.
+    private String checks() {
+        var lines = new ArrayList<>(List.of("stats uri /", "stats scope ."));
+        table.entries().stream()
+                .filter(each -> each.route().redirect().isEmpty())
+                .map(each ->
+                        "server %s %s:%s check inter 3s fall 2 rise 1"
+                                .formatted(
+                                        BackendChecks.serverName(
+                                                each.service(), each.route().port()),
+                                        each.address(),
+                                        each.route().port()))
+                .distinct()
+                .forEach(lines::add);
+        return section("backend checks", lines);
     }
 
     private List<String> routing(boolean tls) {

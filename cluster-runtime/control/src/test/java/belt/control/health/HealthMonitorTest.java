@@ -420,4 +420,32 @@ class HealthMonitorTest {
                 .isNotEmpty()
                 .allMatch(alert -> alert.matches("started .* init"));
     }
+
+    @Test
+    void aBackendThatAcceptsNoConnections() {
+        cluster.alive.remove(world.manager);
+        ServiceId web = routed(false);
+        cluster.update(web, on("m1", cluster.service(web).spec()));
+        world.monitor.reported(world.worker, List.of(new NodeWarning.Backend(web, 80, false)));
+        world.expect(120);
+        cluster.alive.add(world.manager);
+        world.pass(30);
+        assertThat(world.monitor.problems()).as("a new task has time to listen").isEmpty();
+        world.expect(30, "started route-no-backend a.test/");
+        assertThat(world.monitor.problems().getFirst().message())
+                .contains("port 80 of web are rejected", "w1");
+        world.monitor.reported(world.worker, List.of(new NodeWarning.Backend(web, 81, false)));
+        world.expect(60, "resolved route-no-backend a.test/");
+    }
+
+    @Test
+    void theProxyDecidesWhetherATaskOnADownNodeIsABackend() {
+        ServiceId web = routed(false);
+        cluster.update(web, on("m1", cluster.service(web).spec()));
+        world.pass(30);
+        cluster.down(world.manager);
+        world.expect(90, "started node-down m1", "started service-below-replicas web");
+        world.monitor.reported(world.worker, List.of(new NodeWarning.Backend(web, 80, true)));
+        world.expect(60, "started route-no-backend a.test/");
+    }
 }

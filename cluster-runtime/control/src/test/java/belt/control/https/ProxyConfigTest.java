@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.Deadline;
 import belt.model.FileKind;
+import belt.model.health.NodeWarning;
+import belt.model.route.BackendChecks;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProbeRequest;
 import belt.model.route.ProxyLabels;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -279,5 +282,21 @@ class ProxyConfigTest {
                         assertThat(send(ProxyLabels.PROBE_PORT, probe.text()))
                                 .as(probe.host())
                                 .startsWith("HTTP/1.1 " + status));
+    }
+
+    @Test
+    void reportsTheBackendsThatAcceptNoConnections() throws Exception {
+        start(ProxySettings.DEFAULT);
+        Supplier<String> checks = () -> send(ProxyLabels.PROBE_PORT, BackendChecks.REQUEST);
+        Deadline.in(Duration.ofSeconds(30))
+                .await(Duration.ofMillis(100), () -> !checks.get().contains("INI,"));
+        String response = checks.get();
+        List<NodeWarning.Backend> failures = BackendChecks.failures(response, List.of());
+        assertThat(failures)
+                .as(response)
+                .singleElement()
+                .matches(each -> each.port() == 8003 && !each.timedOut());
+        String unchecked = response.replace("DOWN", "UP").replace("L4CON", "INI");
+        assertThat(BackendChecks.failures(unchecked, failures)).isEqualTo(failures);
     }
 }

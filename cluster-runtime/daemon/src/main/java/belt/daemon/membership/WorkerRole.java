@@ -117,6 +117,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         this.warnings =
                 new WarningReporter(
                         runtime.resourceProbe(),
+                        agent::running,
                         owner.identity(),
                         config.tlsDir(),
                         this::send,

@@ -1,5 +1,6 @@
 package belt.model.health;
 
+import belt.model.ServiceId;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -22,6 +23,11 @@ public sealed interface NodeWarning {
     record Expiry(Credential credential, Instant at) implements NodeWarning {}
 
     record Inodes(String path, int usedPercent) implements NodeWarning {}
+
+    /// The node's proxy cannot connect to a port of a routed service.
+    ///
+    /// @param timedOut false if the connection was rejected
+    record Backend(ServiceId service, int port, boolean timedOut) implements NodeWarning {}
 
     enum Credential {
         NODE_CERTIFICATE,
