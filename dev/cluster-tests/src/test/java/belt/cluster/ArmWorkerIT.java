@@ -24,7 +24,7 @@ class ArmWorkerIT {
     private static final String COMPOSE =
             """
             services:
-              arm: {build: app, platform: linux/arm64, ports: ["8081:80"]}
+              arm: {build: {context: app, platforms: [linux/arm64]}, ports: ["8081:80"]}
               x86: {build: app, ports: ["8080:80"]}
             """;
 
