@@ -145,6 +145,17 @@ public final class ClusterRules {
         return apiSources(rules, Members.ALL);
     }
 
+    /// Those of {@link #operators} that may also use one of these SSH ports.
+    public static List<String> admins(
+            Collection<FirewallRule> rules, Collection<Integer> sshPorts) {
+        return operators(rules).stream()
+                .filter(range ->
+                        sshPorts.stream()
+                                .map(port -> toAll(Protocol.TCP, port, new Source.Range(range), ""))
+                                .anyMatch(ssh -> rules.stream().anyMatch(ssh::admitsTheSame)))
+                .toList();
+    }
+
     /// The address ranges that a firewall admits to the managers' API.
     public static List<String> apiClients(Collection<FirewallRule> rules) {
         return apiSources(rules, Members.MANAGERS);

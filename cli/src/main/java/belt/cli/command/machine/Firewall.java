@@ -242,6 +242,9 @@ final class Firewall implements Command {
                             part.firewall().apply(part.plan());
                         }
                         ranges.remember(call, context, part.target().provider().type());
+                        new MachinesWiring(context)
+                                .operatorRanges()
+                                .warnOfUnassigned(part.plan().admitted());
                     }
                     if (confirmed.isEmpty() && further.isEmpty()) {
                         call.out().say("nothing to do");

@@ -89,13 +89,17 @@ public final class OperatorRanges {
                         Optional.of(ClusterRules.operators(rules)),
                         true,
                         Optional.of(ClusterRules.apiClients(rules)));
+        List<String> admins = ClusterRules.admins(rules, sshPorts(provider));
         var assigned = new LinkedHashSet<OperatorRange>();
         for (OperatorRange range : open.ranges(provider)) {
             List<OperatorRange> holders = known.stream().filter(range::opensSame).toList();
             assigned.addAll(holders);
-            boolean ofSite =
-                    range.apiOnly() && KeptRules.has(sites, ClusterRules.managerApi(range.cidr()));
-            if (holders.isEmpty() && !ofSite) {
+            // Adopting a range that reaches only the API would open SSH to it.
+            boolean adoptable =
+                    range.apiOnly()
+                            ? !KeptRules.has(sites, ClusterRules.managerApi(range.cidr()))
+                            : admins.contains(range.cidr());
+            if (holders.isEmpty() && adoptable) {
                 // A cluster that was never shared has only one admin.
                 assigned.add(
                         cluster.isShared() || range.apiOnly()
@@ -242,16 +246,20 @@ public final class OperatorRanges {
     public void warnOfUnassigned() throws InterruptedException {
         for (String name : kept.providers()) {
             try {
-                findOpen(name).orElse(List.of()).stream()
-                        .filter(range -> range.operator().equals(OperatorRange.UNASSIGNED))
-                        .forEach(range ->
-                                out.warn(
-                                        range.cidr()
-                                                + " stays open at "
-                                                + name
-                                                + " because its operator is unknown; review it with: belt firewall plan"));
+                warnOfUnassigned(findOpen(name).orElse(List.of()));
             } catch (BeltException e) {
                 out.detail(name + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /// The same for these ranges.
+    public void warnOfUnassigned(List<OperatorRange> open) {
+        for (OperatorRange range : open) {
+            if (range.operator().equals(OperatorRange.UNASSIGNED)) {
+                out.warn(
+                        "%s stays open at %s because its operator is unknown; to close all such ranges, run: belt firewall apply --operator @unassigned --admin-cidr none --api-cidr none"
+                                .formatted(range.cidr(), range.provider()));
             }
         }
     }

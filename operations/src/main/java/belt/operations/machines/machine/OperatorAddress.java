@@ -129,14 +129,18 @@ public final class OperatorAddress {
     /// A new region gets the ranges that are open now. The options may name one that has been closed since.
     private Optional<Seen> findExisting(ProviderType type, Map<String, String> options)
             throws InterruptedException {
-        if (own(type).isEmpty()) {
+        List<Integer> sshPorts =
+                own(type).stream().map(machine -> machine.ssh().port()).distinct().toList();
+        if (sshPorts.isEmpty()) {
             return Optional.empty();
         }
         try (MachineProvider provider = providers.open(type.name(), options)) {
             return Optional.of(KeptRules.present(provider))
                     .filter(rules -> !rules.isEmpty())
                     .map(rules ->
-                            new Seen(ClusterRules.operators(rules), "as on the other machines"));
+                            new Seen(
+                                    ClusterRules.admins(rules, sshPorts),
+                                    "as on the other machines"));
         }
     }
 

@@ -10,6 +10,7 @@ import belt.provider.ClusterRules;
 import belt.provider.FirewallPlan;
 import belt.provider.MachineProvider;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,6 +76,27 @@ class OperatorRangesTest {
             assertThat(world.oceanRules().toString())
                     .contains("tcp 80 ", "192.0.2.8/32", "192.0.2.20/32")
                     .doesNotContain("192.0.2.7/32");
+        }
+    }
+
+    @Test
+    void aRuleForTheApiAloneNeverOpensSsh() throws Exception {
+        try (var world = new FirewallWorld(folder)) {
+            world.create(AWS, EAST, "a");
+            world.context.cluster().markShared();
+            try (MachineProvider provider = world.context.providers().open(AWS)) {
+                var rules = new ArrayList<>(KeptRules.present(provider));
+                rules.addAll(ClusterRules.admin("0.0.0.0/0", List.of()));
+                provider.apply(provider.firewall(rules));
+            }
+            assertThat(world.ec2Rules(EAST)).contains("tcp 2376 from 0.0.0.0/0");
+            world.create(AWS, "eu-west-1", "b");
+            assertThat(world.ec2Rules("eu-west-1"))
+                    .contains("tcp 22 from 192.0.2.7/32")
+                    .doesNotContain("tcp 22 from 0.0.0.0/0");
+            world.apply(AWS, "192.0.2.7/32", Optional.empty());
+            assertThat(world.ec2Rules(EAST))
+                    .doesNotContain("tcp 22 from 0.0.0.0/0", "tcp 2376 from 0.0.0.0/0");
         }
     }
 }
