@@ -2,9 +2,11 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Secret;
 import belt.core.Sha256;
 import belt.core.testkit.Ports;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;
@@ -82,6 +84,16 @@ class ClusterSelfTestTest {
 
     @Test
     void cleansUpAndReportsAFailure() throws IOException {
+        run.env.put(
+                PipelineCredential.VARIABLE,
+                new PipelineCredential(
+                                "demo",
+                                Files.readString(folder.resolve(".belt/demo/machines.jsonl")),
+                                "",
+                                "",
+                                Secret.of("key"))
+                        .encode()
+                        .reveal());
         check(1, TEST);
 
         assertThat(ocean.calls()).as(run.err).containsKey("POST /v2/droplets");
@@ -106,5 +118,13 @@ class ClusterSelfTestTest {
         assertThat(run.run("provider", "check", "digitalocean", "--clean-up")).isNotZero();
         assertThat(run.err).contains("ran with other credentials");
         assertThat(test.folder()).exists();
+    }
+
+    @Test
+    void keepsOtherMachinesThatTheProviderListsForTheTest() {
+        new Workspace(folder.resolve("home/.local/state/belt/self-tests"))
+                .create("demo", "digitalocean", Map.of());
+        check(10, "--clean-up --timeout 1s");
+        assertThat(run.err).contains("still lists web");
     }
 }

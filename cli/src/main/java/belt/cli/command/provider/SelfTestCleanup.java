@@ -18,6 +18,7 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import belt.provider.selftest.SelfTest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Removes what a self-test has created. It uses only the provider, so it works in any state of the cluster. The provider is bound to the
-/// test's cluster, and therefore refuses to remove anything else.
+/// test's cluster, but may be faulty, so machines with other names are never removed.
 record SelfTestCleanup(
         ProviderType type, ProviderContext account, SelfTestDirectory directory, Duration timeout) {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -136,7 +137,10 @@ record SelfTestCleanup(
             MachineProvider provider, List<Machine> machines, Set<String> deleted)
             throws InterruptedException {
         List<Machine> remaining =
-                machines.stream().filter(each -> !deleted.contains(each.id())).toList();
+                machines.stream()
+                        .filter(each -> !deleted.contains(each.id()))
+                        .filter(each -> each.name().startsWith(SelfTest.MACHINE_PREFIX))
+                        .toList();
         if (!remaining.isEmpty()) {
             OutcomeSummary.require(provider.delete(remaining), "were not removed");
             remaining.forEach(each -> deleted.add(each.id()));

@@ -10,6 +10,7 @@ import belt.cli.term.Terminals;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.state.PipelineCredential;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -94,6 +95,7 @@ record SelfTestCommands(
         Stream.concat(Globals.ALL.stream(), Globals.ACCEPTED.stream())
                 .forEach(option -> env.remove(option.variable()));
         env.remove("BELT_API_PORT");
+        env.remove(PipelineCredential.VARIABLE);
         env.put(Globals.CONTEXT.variable(), directory.name());
         env.put(Globals.TIMEOUT.variable(), Math.max(1, timeout.toSeconds()) + "s");
         Optional.ofNullable(directory.state().config().options().get(ClusterProviders.ACCOUNT))

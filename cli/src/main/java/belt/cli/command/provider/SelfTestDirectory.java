@@ -10,6 +10,7 @@ import belt.operations.workspace.state.StateLock;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Credentials;
 import belt.provider.ProviderType;
+import belt.provider.selftest.SelfTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +61,7 @@ record SelfTestDirectory(ClusterState state, StateLock lock) implements AutoClos
 
     /// A machine name that no other test has.
     String machine(String suffix) {
-        return name().replace("belt-self-test", "selftest") + "-" + suffix;
+        return name().replace("belt-self-test-", SelfTest.MACHINE_PREFIX) + "-" + suffix;
     }
 
     Path workspace() {

@@ -14,8 +14,12 @@ import java.util.regex.Pattern;
 
 /// The file that an operator attaches to a bug report. Lines are redacted and written at once, so a killed test leaves one too. Thread-safe.
 final class SelfTestReport {
-    private static final Pattern IPV4 =
-            Pattern.compile("(?<![\\d.])\\d{1,3}(\\.\\d{1,3}){3}(?!\\d)");
+    /// IPv4, or global IPv6.
+    private static final Pattern ADDRESS =
+            Pattern.compile(
+                    "(?<![\\d.])\\d{1,3}(\\.\\d{1,3}){3}(?!\\d)"
+                            + "|(?<![\\w:])[23]\\p{XDigit}{3}(::?\\p{XDigit}{1,4}){2,7}(::)?");
+
     private static final Pattern PRIVATE =
             Pattern.compile("(0|10|127|169\\.254|192\\.168|172\\.(1[6-9]|2\\d|3[01]))\\..*");
 
@@ -59,7 +63,7 @@ final class SelfTestReport {
         for (String value : hidden) {
             clean = clean.replace(value, "[REDACTED]");
         }
-        return IPV4.matcher(clean)
+        return ADDRESS.matcher(clean)
                 .replaceAll(match ->
                         PRIVATE.matcher(match.group()).matches()
                                 ? match.group()

@@ -19,6 +19,7 @@ class SelfTestReportTest {
         report.add("AAAA");
         report.add("-----END PRIVATE KEY-----");
         report.add("203.0.113.7:22 via 10.0.0.2 from 198.51.100.2 to 203.0.113.7.");
+        report.add("23:10:05 2001:db8:7::1 2001:db8:8::/64 fe80::1 belt1." + "e+/J".repeat(20));
 
         assertThat(report.file())
                 .hasContent(
@@ -26,6 +27,7 @@ class SelfTestReportTest {
                         rejected [REDACTED] and [REDACTED]
                         [REDACTED]
                         [address-1]:22 via 10.0.0.2 from [address-2] to [address-1].
+                        23:10:05 [address-3] [address-4]/64 fe80::1 [REDACTED]
                         """);
     }
 }

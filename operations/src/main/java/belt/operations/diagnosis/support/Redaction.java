@@ -21,6 +21,7 @@ public final class Redaction {
                             "()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)",
                             Pattern.DOTALL),
                     Pattern.compile("()SWM(?:TKN|KEY)-[0-9A-Za-z-]+"),
+                    Pattern.compile("()belt1\\.[0-9A-Za-z+/]{64,}"),
                     Pattern.compile("(://)[^/\\s:@]+:[^/\\s@]+(?=@)"),
                     Pattern.compile(
                             "(?i)((?:passw(?:or)?d|passphrase|secret|token|api[_-]?key|access[_-]?key)[\"']?\\s?[=:]\\s?[\"']?)"

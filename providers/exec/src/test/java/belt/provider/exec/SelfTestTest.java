@@ -24,6 +24,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -235,5 +236,33 @@ class SelfTestTest {
                             return RIGHT;
                         }))
                 .containsExactly("refuses a region that nobody knows");
+    }
+
+    @Test
+    void deletesNoMachineThatItDidNotName() throws InterruptedException {
+        var deleted = new HashSet<String>();
+        Set<String> broken =
+                broken((right, method, args) -> {
+                    if (method.equals("delete")) {
+                        ((Collection<?>) args[0])
+                                .forEach(each -> deleted.add(((Machine) each).name()));
+                    }
+                    if (!method.equals("list")) {
+                        return RIGHT;
+                    }
+                    var listed = new ArrayList<>(right.list((Selection) args[0]));
+                    if (!listed.isEmpty()) {
+                        listed.add(
+                                Machine.named(
+                                                "database",
+                                                "foreign",
+                                                FakeCloudType.NAME,
+                                                listed.getFirst().cluster())
+                                        .build());
+                    }
+                    return listed;
+                });
+        assertThat(broken).contains("makes what was planned");
+        assertThat(deleted).hasSize(2).doesNotContain("database");
     }
 }

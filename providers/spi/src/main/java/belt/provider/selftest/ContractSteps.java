@@ -1,5 +1,6 @@
 package belt.provider.selftest;
 
+import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.Selection;
 import java.util.ArrayList;
@@ -21,7 +22,12 @@ record ContractSteps(ContractBench bench) {
     }
 
     private void removeAll(MachineProvider provider) throws InterruptedException {
-        ContractBench.values(provider.delete(provider.list(Selection.cluster())));
+        // A faulty provider may list the whole account as this cluster.
+        List<Machine> own =
+                provider.list(Selection.cluster()).stream()
+                        .filter(each -> bench.test().names().contains(each.name()))
+                        .toList();
+        ContractBench.values(provider.delete(own));
         bench.awaitNone(provider);
         provider.forgetCluster();
         provider.forgetCluster();

@@ -35,6 +35,9 @@ public record SelfTest(
         List<String> names,
         Map<String, String> labels,
         Consumer<Machine> hang) {
+    /// The start of every generated machine name.
+    public static final String MACHINE_PREFIX = "selftest-";
+
     /// With generated, unused names.
     public SelfTest(
             ProviderType type,
@@ -64,7 +67,7 @@ public record SelfTest(
 
     private static List<String> names(String middle) {
         return List.of("a", "b", "c").stream()
-                .map(end -> "selftest-" + middle + "-" + end)
+                .map(end -> MACHINE_PREFIX + middle + "-" + end)
                 .toList();
     }
 
