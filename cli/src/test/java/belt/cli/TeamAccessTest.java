@@ -109,6 +109,7 @@ class TeamAccessTest {
         BeltRun ada = admin("ada");
         belt(ada, 0, APPLY);
         assertThat(ada.out).containsPattern("keep.*192.0.2.1/32.*@unassigned");
+        assertThat(ada.err).contains("192.0.2.1/32 stays open", "--operator @unassigned");
         belt(owner, 0, APPLY + "--operator @unassigned --admin-cidr none");
         assertThat(sshSources()).containsExactly("127.0.0.1");
     }
@@ -157,6 +158,10 @@ class TeamAccessTest {
 
         var ci = new BeltRun(checkout);
         ci.env.put(PORT, Integer.toString(served.port()));
+        Files.writeString(checkout.resolve("compose.yaml"), "services: {web: {image: hello}}");
+        ci.env.put("BELT_CREDENTIAL", "");
+        belt(ci, 4, "-y compose -p shop up --wait");
+        assertThat(ci.err).contains("BELT_CREDENTIAL is empty");
         ci.env.put("BELT_CREDENTIAL", credential.substring(0, credential.length() - 2));
         belt(ci, 4, "service ls");
         assertThat(ci.err)

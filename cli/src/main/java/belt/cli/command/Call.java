@@ -147,7 +147,7 @@ public record Call(
 
     /// The cluster to work on: `--context`, else the one in use.
     public ClusterState cluster() {
-        return workspace().current(find(Globals.CONTEXT));
+        return io.environment().cluster(access(), find(Globals.CONTEXT));
     }
 
     /// Shows how far each node is, in the form that `--progress` asks for. Close it before printing results.

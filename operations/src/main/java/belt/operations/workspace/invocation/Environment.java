@@ -1,7 +1,10 @@
 package belt.operations.workspace.invocation;
 
+import belt.core.BeltException;
 import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.PipelineCredential;
+import belt.operations.workspace.state.StateProblem;
 import belt.operations.workspace.state.Workspace;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -59,6 +62,19 @@ public record Environment(
         return findCredential()
                 .map(credential -> credential.workspace(xdg("XDG_CACHE_HOME", ".cache"), access))
                 .orElseGet(() -> Workspace.find(directory, access));
+    }
+
+    /// The named cluster of the workspace, or else the one in use.
+    public ClusterState cluster(Access access, Optional<String> name) {
+        Workspace workspace = workspace(access);
+        // GitHub Actions passes a missing secret as an empty variable.
+        if ("".equals(env.get(PipelineCredential.VARIABLE)) && workspace.clusters().isEmpty()) {
+            throw new BeltException.MissingCredentials(
+                            StateProblem.CREDENTIAL, PipelineCredential.VARIABLE + " is empty")
+                    .withDetail(
+                            "check that the pipeline's secret exists and is available to this job");
+        }
+        return workspace.current(name);
     }
 
     /// The same with another value of a variable.

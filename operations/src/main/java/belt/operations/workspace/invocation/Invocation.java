@@ -70,6 +70,6 @@ public interface Invocation {
 
     /// The cluster to work on.
     default ClusterState cluster() {
-        return workspace().current(selection().cluster());
+        return environment().cluster(access(), selection().cluster());
     }
 }
