@@ -26,6 +26,9 @@ public record MachineSpec(
     /// The key in `resolved` of the comma-separated regions that the provider may use if `region` is sold out.
     public static final String FALLBACK_REGIONS = "elsewhere";
 
+    /// The key in `resolved` that marks an order for a size which the provider lists as sold out, but may still deliver.
+    public static final String SOLD_OUT = "sold-out";
+
     public MachineSpec {
         labels = Map.copyOf(labels);
         resolved = Map.copyOf(resolved);

@@ -111,10 +111,7 @@ final class Catalogue {
         var offers = new ArrayList<Offer>();
         for (Item location : type.objects("locations")) {
             String region = location.text("name");
-            Optional<Instant> end =
-                    Optional.of(location.object("deprecation"))
-                            .filter(each -> each.has("unavailable_after"))
-                            .map(each -> each.time("unavailable_after"));
+            Optional<Instant> end = findEnd(location);
             Optional<Price> price = findPrice(type, region);
             if (price.isPresent() && end.map(clock.instant()::isBefore).orElse(true)) {
                 offers.add(
@@ -165,15 +162,28 @@ final class Catalogue {
 
     List<ImageOffer> images() throws InterruptedException {
         return systemImages().stream()
-                .filter(each -> !each.has("deprecated"))
+                .filter(each -> !isDeprecated(each))
                 .map(each -> new ImageOffer(each.text("name"), each.text("description")))
                 .distinct()
                 .toList();
     }
 
-    /// Includes deprecated images, which can be ordered until they are removed.
+    /// Includes deprecated images, which can be ordered until their announced end.
     private List<Item> systemImages() throws InterruptedException {
-        return read("images", "type", "system", "include_deprecated", "true");
+        return read("images", "type", "system", "include_deprecated", "true").stream()
+                .filter(each -> findEnd(each).map(clock.instant()::isBefore).orElse(true))
+                .toList();
+    }
+
+    /// Hetzner is replacing the timestamp `deprecated` with the object `deprecation`.
+    static boolean isDeprecated(Item image) {
+        return image.has("deprecation") || image.has("deprecated");
+    }
+
+    private static Optional<Instant> findEnd(Item resource) {
+        return Optional.of(resource.object("deprecation"))
+                .filter(each -> each.has("unavailable_after"))
+                .map(each -> each.time("unavailable_after"));
     }
 
     /// The oldest release of the same system that is not older than `name`, such as `debian-13` once `debian-12` has been removed.

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// A server type in one location.
 ///
 /// @param price includes the IPv4 address
-/// @param available what the catalog says; an order can be refused nevertheless
+/// @param available what the catalog says; it can be wrong in both directions
 /// @param end when the type will be retired there, if that has been announced
 record Offer(Item type, String region, Price price, boolean available, Optional<Instant> end) {
     static final Comparator<Offer> BY_PRICE =

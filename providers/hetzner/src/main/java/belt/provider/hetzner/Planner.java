@@ -167,7 +167,7 @@ record Planner(
                             + imageName);
             labels.put(REPLACES_IMAGE, asked.image());
         }
-        if (image.has("deprecated")) {
+        if (Catalogue.isDeprecated(image)) {
             notes.add("Hetzner has deprecated the image " + imageName + " and will remove it");
         }
 
@@ -178,12 +178,17 @@ record Planner(
                                         && each.costsAtMost(offer.price()))
                         .map(Offer::region)
                         .collect(Collectors.joining(","));
+        var resolved = new HashMap<>(Map.of(ELSEWHERE, elsewhere));
+        if (!offer.available()) {
+            notes.add("Hetzner lists " + offer.name() + " as sold out, so the order may fail");
+            resolved.put(MachineSpec.SOLD_OUT, "true");
+        }
         return new Choice(
                 asked.withSize(offer.name())
                         .withRegion(offer.region())
                         .withImage(image.text("id"))
                         .withLabels(labels)
-                        .withResolved(Map.of(ELSEWHERE, elsewhere)),
+                        .withResolved(resolved),
                 offer.price(),
                 new CreatePlan.Platform(
                         offer.type().text("architecture").equals("arm") ? "arm64" : "x86_64",

@@ -60,9 +60,13 @@ final class ServerStates {
             } catch (BeltException.NotFound _) {
                 return machine.state(MachineState.CHANGING, "deleting");
             }
+            // Failed creations are deleted, but an older server that was attached may hold data.
+            boolean detached =
+                    succeeded(actions, "detach_from_network")
+                            || (succeeded(actions, "attach_to_network")
+                                    && !isYounger(server, RECENT));
             boolean incomplete =
-                    (off && !succeeded(actions, "start_server"))
-                            || (!attached && !succeeded(actions, "detach_from_network"));
+                    (off && !succeeded(actions, "start_server")) || (!attached && !detached);
             if (incomplete
                     && actions.stream()
                             .anyMatch(each -> each.text("command").equals("create_server"))) {

@@ -49,6 +49,13 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
         if (best.isPresent()) {
             return best.get();
         }
+        // The stock flag is only a hint, so it must not stop a cluster from healing.
+        if (!offers.isEmpty()
+                && servers.stream()
+                        .anyMatch(each ->
+                                size.equalsIgnoreCase(each.object("server_type").text("name")))) {
+            return offers(offers.getFirst().name(), locations).getFirst();
+        }
         throw unavailable(size, locations, offers)
                 .withDetail(alternatives(similar(size, X86), Offer.BY_PRICE, region));
     }

@@ -11,9 +11,12 @@ import belt.provider.Labels;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
+import belt.provider.MachineState;
+import belt.provider.Selection;
 import belt.provider.hetzner.testkit.FakeHetzner;
 import belt.provider.testkit.FakeClock;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -156,5 +159,35 @@ class HetznerCatalogTest {
                 .anyMatch(note -> note.startsWith("manager late may share a host with n1:"));
         buy(plan);
         assertThat(cloud.groups()).containsEntry("late.demo", "belt demo boss");
+    }
+
+    @Test
+    void aTypeThatTheClusterRunsIsOrderedAlthoughItIsListedAsSoldOut() throws InterruptedException {
+        buy(plan(HetznerBed.SPEC, "a"));
+        Stream.of("fsn1", "nbg1", "hel1").forEach(each -> cloud.understateStock("cx23", each));
+        CreatePlan plan = plan(HetznerBed.SPEC, "b");
+        assertThat(plan.batches().getFirst().spec().resolved()).containsKey(MachineSpec.SOLD_OUT);
+        assertThat(buy(plan)).extracting(Machine::size).containsExactly("cx23");
+    }
+
+    @Test
+    void anImageThatIsListedPastItsEndGetsASuccessor() throws InterruptedException {
+        MachineSpec old = HetznerBed.SPEC.withImage("debian-12");
+        buy(plan(old, "a"));
+        cloud.deprecateImage("debian-12");
+        clock.advance(Duration.ofDays(91));
+        assertThat(buy(plan(old, "b"))).extracting(Machine::image).containsExactly("debian-13");
+    }
+
+    @Test
+    void anOldServerThatLosesItsNetworkIsNoFailedCreation() throws InterruptedException {
+        String id = buy(plan(HetznerBed.SPEC, "a")).getFirst().id();
+        clock.advance(Duration.ofDays(2));
+        cloud.dropNetwork(id);
+        try (MachineProvider provider = open()) {
+            assertThat(provider.list(Selection.cluster()))
+                    .extracting(Machine::state)
+                    .containsExactly(MachineState.ACTIVE);
+        }
     }
 }

@@ -141,6 +141,16 @@ public final class FakeHetzner implements VendorAccount, AutoCloseable {
         servers.soldOut.add(type + " " + location);
     }
 
+    /// The catalog lists the type as unavailable, although orders succeed.
+    public synchronized void understateStock(String type, String location) {
+        offers.change(type, location, "available", false);
+    }
+
+    /// Removes a server's private address without an action in its history.
+    public synchronized void dropNetwork(String id) {
+        servers.require(id).network = null;
+    }
+
     public synchronized void limit(int count) {
         servers.limit = count;
     }
@@ -319,7 +329,7 @@ public final class FakeHetzner implements VendorAccount, AutoCloseable {
                             kind,
                             offers.images.stream()
                                     .filter(each ->
-                                            each.get("deprecated") == null
+                                            each.get("deprecation") == null
                                                     || "true"
                                                             .equals(
                                                                     query.get(

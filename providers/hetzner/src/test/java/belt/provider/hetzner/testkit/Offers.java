@@ -89,7 +89,14 @@ final class Offers {
     void deprecateImage(String name, Instant now) {
         images.stream()
                 .filter(each -> name.equals(each.get("name")))
-                .forEach(each -> each.put("deprecated", Documents.time(now)));
+                .forEach(each ->
+                        each.put(
+                                "deprecation",
+                                Documents.of(
+                                        "announced",
+                                        Documents.time(now),
+                                        "unavailable_after",
+                                        Documents.time(now.plus(Duration.ofDays(90))))));
     }
 
     /// Introduces a generation of types and a Debian release, and may retire their predecessors.
@@ -255,7 +262,7 @@ final class Offers {
                 null,
                 "deleted",
                 null,
-                "deprecated",
+                "deprecation",
                 null,
                 "labels",
                 Map.of(),
