@@ -80,7 +80,7 @@ class GroupsTest {
         return List.of(guests.names(), cluster.workers());
     }
 
-    /// Minutes pass for the controller until it has decided so.
+    /// Minutes pass for the controller until it has decided so. A machine that is joining meanwhile can time out.
     private void awaitLater(String decision) {
         Await.until(
                 decision,
@@ -201,7 +201,7 @@ class GroupsTest {
         awaitWhy("pool2", "a node is replaced when it is down for 5m");
         assertThat(guests.boots()).hasSize(3);
 
-        awaitLater("removes pool2: dead");
+        awaitLater("adds pool4");
         Await.until(
                 "another machine has joined",
                 this::pool,
@@ -223,10 +223,50 @@ class GroupsTest {
         awaitLater("adds pool2");
         awaitLater("pool2 has not joined");
         guests.joining(true);
-        awaitLater("removes pool1: dead");
+        ahead.updateAndGet(time -> time.plusMinutes(1));
 
         awaitPool("pool2");
         assertThat(controller.errSoFar()).containsSubsequence("done after", "removes pool1: dead");
+    }
+
+    @Test
+    void keepsADeadMachineThatIsDrainedWhileItsReplacementBoots() {
+        cluster.storePool(1, 1);
+        join("pool1");
+        String id = cluster.node("pool1").id();
+        cluster.hosts().nodes().node("pool1").powerOff();
+        guests.beforeBoot(() ->
+                cluster.api()
+                        .nodes()
+                        .change(id, spec -> spec.withAvailability(Availability.DRAIN)));
+        running.start();
+        awaitLater("adds pool2");
+        awaitLabelled("pool2");
+
+        // The next step shows that the replacement has ended.
+        cluster.storePool(2, 3);
+        awaitPool("pool1", "pool2", "pool3");
+        assertThat(controller.errSoFar()).doesNotContain("removes pool1");
+    }
+
+    @Test
+    void removesTheReplacementOfAMachineThatComesBack() {
+        cluster.storePool(1, 1);
+        join("pool1");
+        TestNode node = cluster.hosts().nodes().node("pool1");
+        node.powerOff();
+        guests.beforeBoot(() -> {
+            node.start();
+            Await.until("pool1 is back", () -> cluster.node("pool1").ready());
+        });
+        running.start();
+        awaitLater("adds pool2");
+
+        Await.until(
+                "the replacement is undone",
+                controller::errSoFar,
+                log -> log.contains("removes pool2: pool1 came back"));
+        awaitPool("pool1");
     }
 
     @Test
@@ -299,7 +339,7 @@ class GroupsTest {
 
         // Two of four nodes are down now, which would halt the controller if pool1 counted.
         cluster.hosts().nodes().node("pool2").powerOff();
-        awaitLater("removes pool2: dead");
+        awaitLater("adds pool4");
         cluster.await("a fourth boot", () -> guests.boots().size() == 4);
         awaitPool("pool1", "pool3", "pool4");
 

@@ -19,6 +19,7 @@ public final class Guests {
     private final Map<String, TestNode> running = new TreeMap<>();
     private final List<String> boots = new ArrayList<>();
     private boolean joining = true;
+    private Runnable beforeBoot = () -> {};
 
     Guests(TestCluster cluster) {
         this.cluster = cluster;
@@ -27,6 +28,11 @@ public final class Guests {
     /// Whether those that boot from now on start their beltd.
     public synchronized void joining(boolean wanted) {
         joining = wanted;
+    }
+
+    /// Runs an action before each further machine boots.
+    public synchronized void beforeBoot(Runnable action) {
+        beforeBoot = action;
     }
 
     /// The names of all that have ever booted, in that order.
@@ -40,6 +46,7 @@ public final class Guests {
     }
 
     synchronized void boot(String name, String ticket) throws IOException {
+        beforeBoot.run();
         TestNode node = cluster.machine(name);
         running.put(name, node);
         boots.add(name);

@@ -23,6 +23,11 @@ record GroupBudget(Situation now, Situation.OfGroup group, List<GroupStep> steps
                 || total(count, replaced).isWithin(now.rules().budget());
     }
 
+    /// Whether the group could buy as many machines again after it has removed these.
+    boolean allowsBuyingBack(List<Member> removed) {
+        return isUnlimited() || total(removed.size(), removed).isWithin(now.rules().budget());
+    }
+
     /// Whether an unknown price keeps the group from growing.
     boolean lacksPrice() {
         return !isUnlimited() && total(1, List.of()).price() == null;

@@ -87,6 +87,11 @@ public final class GroupChanges {
                 : step.names().size() - Math.max(nodes, members.machines(step.names()).size());
     }
 
+    /// Those of these machines whose nodes take tasks.
+    List<String> serving(List<String> names) throws InterruptedException {
+        return members.names(members.nodes(names).stream().filter(GroupSurvey::serves).toList());
+    }
+
     private void add(Group group, List<String> wanted) throws InterruptedException {
         try (MachineProvider provider = orders.open(group)) {
             JoinFinish join = joins.get();

@@ -2,6 +2,7 @@ package belt.operations.up.autoscale;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.NameRanges;
 import belt.core.StopRequest;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupStatus;
@@ -184,12 +185,49 @@ public final class GroupController {
         board.begin(step);
         var changes = changeFactory.apply(survey.vanished());
         attempt(step.group(), step.kind(), changes, () -> changes.run(step));
-        Optional<GroupStep> followUp =
-                step.counterparts().isEmpty()
-                        ? Optional.empty()
-                        : step.limit(changes.completed(step)).findFollowUp();
-        if (followUp.isPresent()) {
+        if (step.counterparts().isEmpty()) {
+            return;
+        }
+        GroupStep done = step.limit(changes.completed(step));
+        Optional<GroupStep> followUp = done.findFollowUp();
+        if (followUp.isEmpty()) {
+            return;
+        }
+        if (done.kind() == GroupAction.ADD) {
+            finishReplacement(done, changes);
+        } else {
             take(followUp.get());
+        }
+    }
+
+    /// Joining takes minutes. In that time a dead machine may have come back or been drained, or a halt may have begun.
+    private void finishReplacement(GroupStep added, GroupChanges changes)
+            throws InterruptedException {
+        GroupRules rules = board.read();
+        Situation now = survey.look(apis.manager().client(), rules, board.status(), true);
+        if (now.halts()) {
+            return;
+        }
+        List<String> dead =
+                now.groups().stream()
+                        .flatMap(
+                                group -> group.that(each -> each.mayGo(Member.State.DEAD)).stream())
+                        .map(Member::name)
+                        .filter(added.counterparts()::contains)
+                        .toList();
+        if (!dead.isEmpty()) {
+            take(new GroupStep(GroupAction.REMOVE_DEAD, added.group(), dead, "dead"));
+        }
+        // Keeping both machines could exceed max or the budget.
+        List<String> back = changes.serving(added.counterparts());
+        List<String> spare = changes.serving(added.names()).stream().limit(back.size()).toList();
+        if (!spare.isEmpty()) {
+            take(
+                    new GroupStep(
+                            GroupAction.REMOVE_IDLE,
+                            added.group(),
+                            spare,
+                            NameRanges.of(back) + " came back"));
         }
     }
 

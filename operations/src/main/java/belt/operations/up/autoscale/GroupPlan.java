@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -231,25 +232,44 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                                 + " is not needed, and stays: "
                                                 + each.getKey()
                                                 + "; move or delete the data, or remove the machine with belt rm"));
-                List<String> idle =
-                        names(present.that(each -> each.mayGo(Member.State.IDLE))).stream()
+                List<Member> idle =
+                        present.that(each -> each.mayGo(Member.State.IDLE)).stream()
                                 .limit(surplus)
                                 .toList();
-                boolean unavailable = present.supply() == Situation.Supply.UNAVAILABLE;
-                if (!idle.isEmpty()
-                        && (unavailable || new GroupBudget(now, present, steps).lacksPrice())) {
+                Optional<String> obstacle = findPurchaseObstacle(idle);
+                // Machines above max would not be bought again anyway.
+                int aboveMax = surplus + present.group().min() - present.group().max();
+                int going = obstacle.isEmpty() ? idle.size() : Math.clamp(aboveMax, 0, idle.size());
+                if (going < idle.size()) {
                     held.add(
-                            NameRanges.of(idle)
-                                    + " is not needed, and stays: it could not be bought again"
-                                    + (unavailable ? "" : " with a budget and an unknown price")
+                            NameRanges.of(names(idle.subList(going, idle.size())))
+                                    + " is not needed, and stays: "
+                                    + obstacle.orElseThrow()
                                     + "; belt rm removes it");
-                    return;
                 }
                 step(
                         GroupAction.REMOVE_IDLE,
-                        idle,
+                        names(idle.subList(0, going)),
                         "not needed for " + Durations.text(now.rules().idle()));
             }
+        }
+
+        private Optional<String> findPurchaseObstacle(List<Member> idle) {
+            String reason = "it could not be bought again";
+            var budget = new GroupBudget(now, present, steps);
+            if (present.supply() == Situation.Supply.UNAVAILABLE) {
+                return Optional.of(reason);
+            }
+            if (budget.lacksPrice()) {
+                return Optional.of(reason + " with a budget and an unknown price");
+            }
+            return budget.allowsBuyingBack(idle)
+                    ? Optional.empty()
+                    : Optional.of(
+                            reason
+                                    + " within the budget of "
+                                    + now.rules().budget()
+                                    + "; raise the budget or lower max");
         }
 
         private void step(GroupAction kind, List<String> names, String reason) {

@@ -248,7 +248,7 @@ public final class GroupSurvey {
         return !Collections.disjoint(labels(node).keySet(), NodeLabels.OF_OPERATIONS);
     }
 
-    private static boolean serves(NodeSummary node) {
+    static boolean serves(NodeSummary node) {
         return node.ready()
                 && node.availability() == Availability.ACTIVE
                 && !isInOperation(node)

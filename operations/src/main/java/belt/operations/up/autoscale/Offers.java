@@ -43,7 +43,7 @@ public final class Offers {
     /// Groups whose known offer the provider has yet to confirm.
     private final Set<Group> unconfirmed = new HashSet<>();
 
-    record Offer(Cost price, MachineSize size, Billing billing, Instant asked) {}
+    record Offer(Cost price, MachineSize size, Billing billing, boolean soldOut, Instant asked) {}
 
     public Offers(GroupOrders orders, InstantSource clock, StatusBoard board) {
 
@@ -75,6 +75,7 @@ public final class Offers {
                                 Cost.of(plan),
                                 provider.size(spec.size()),
                                 provider.type().billing(),
+                                spec.resolved().containsKey(MachineSpec.SOLD_OUT),
                                 now));
                 unconfirmed.remove(group);
             } catch (BeltException e) {
@@ -91,6 +92,7 @@ public final class Offers {
         return find(group)
                         .filter(now ->
                                 before != null
+                                        && now.soldOut() == before.soldOut()
                                         && now.price().equals(before.price())
                                         && now.size().equals(before.size()))
                         .isPresent()
@@ -98,7 +100,10 @@ public final class Offers {
     }
 
     Situation.Supply supply(Group group) {
-        if (unconfirmed.contains(group) || board.blocks(group, GroupAction.ADD)) {
+        Offer offer = known.get(group);
+        if (unconfirmed.contains(group)
+                || (offer != null && offer.soldOut())
+                || board.blocks(group, GroupAction.ADD)) {
             return Situation.Supply.UNAVAILABLE;
         }
         return board.status()

@@ -306,6 +306,27 @@ class GroupPlanTest {
         Member[] members = {member(1, SERVING), member(2, SERVING), member(3, IDLE)};
         assertThat(onBudget(SIX_A_MONTH, Situation.Supply.UNAVAILABLE, members)).isEmpty();
         assertThat(onBudget(new Cost(null), Situation.Supply.AVAILABLE, members)).isEmpty();
-        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.AVAILABLE, members)).hasSize(1);
+        assertThat(onBudget(SIX_A_MONTH, Situation.Supply.AVAILABLE, members)).isEmpty();
+        var cheap = new Cost(Price.hourly(new BigDecimal("0.004")));
+        assertThat(onBudget(cheap, Situation.Supply.UNAVAILABLE, members)).isEmpty();
+        assertThat(onBudget(cheap, Situation.Supply.AVAILABLE, members)).hasSize(1);
+    }
+
+    @Test
+    void aGroupOverItsBudgetShrinksOnlyToItsMax() {
+        GroupRules rules = rules("{name: 'w[1:3]', max: 2}", "budget: 10/month");
+        var group =
+                new Situation.OfGroup(
+                        rules.groups().getFirst(),
+                        List.of(member(1, IDLE), member(2, IDLE), member(3, SERVING)),
+                        Room.Need.NONE,
+                        Optional.of(SIX_A_MONTH),
+                        Situation.Supply.AVAILABLE);
+        GroupPlan plan = GroupPlan.of(new Situation(rules, List.of(group), 20, List.of(), true, 0));
+        assertThat(steps(plan)).containsExactly("drains and removes w1: not needed for 10m00s");
+        assertThat(plan.held().get("w[1:3]"))
+                .singleElement()
+                .asString()
+                .contains("w2 is not needed", "within the budget of 10/month");
     }
 }
