@@ -7,6 +7,7 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +66,22 @@ class ComposeCommandsTest {
                 key + " is " + status,
                 () -> compose(0, "ps -a --format {{.Status}} " + key).strip(),
                 status::equals);
+    }
+
+    @Test
+    @Tag("full")
+    void aTaskOnADownNodeDoesNotLookHealthy() throws IOException {
+        TestNode worker = cluster.addWorker();
+        cluster.awaitReady();
+        write("db: {image: hello, deploy: {placement: {constraints: [node.role==worker]}}}");
+        compose(0, "up -d");
+        worker.kill();
+        cluster.awaitState(worker, "down");
+        awaitStatus("db", "unknown (its node is down)");
+        run.belt(0, "service", "ps", "shop_db");
+        assertThat(run.out).contains("its node is down");
+        compose(1, "up --wait");
+        assertThat(run.err).contains("shop_db does not run: its node is down");
     }
 
     @Test

@@ -52,6 +52,11 @@ public record TaskSummary(
         return state() == TaskState.RUNNING;
     }
 
+    /// Whether it is kept on a node that is down, so that its running state is only the last one reported.
+    public boolean stranded() {
+        return running() && status.error().equals(TaskStatus.NODE_DOWN);
+    }
+
     /// Empty for plain processes.
     public String image() {
         return spec.container().image();

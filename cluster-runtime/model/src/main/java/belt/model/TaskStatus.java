@@ -20,6 +20,9 @@ public record TaskStatus(
         String error,
         @Nullable ContainerStatus container,
         List<PortConfig> ports) {
+    /// The error that the API reports for a running task that is kept on a down node. It is never stored.
+    public static final String NODE_DOWN = "its node is down";
+
     public TaskStatus {
         ports = List.copyOf(ports);
     }

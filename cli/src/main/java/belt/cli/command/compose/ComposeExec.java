@@ -51,7 +51,7 @@ final class ComposeExec implements Command {
                                         && call.find(index)
                                                 .map(slot -> slot == each.slot())
                                                 .orElse(true))
-                        .min(Comparator.comparing(each -> !each.running()))
+                        .min(Comparator.comparing(each -> !each.running() || each.stranded()))
                         .orElseThrow(() ->
                                 new BeltException.NotFound(
                                                 StateProblem.NO_MATCH,

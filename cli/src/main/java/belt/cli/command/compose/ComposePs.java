@@ -99,9 +99,13 @@ final class ComposePs implements Command {
                 deployed.key(service),
                 task.image().replaceFirst("@sha256:.*", ""),
                 node,
-                task.status().exited()
-                        ? "exited"
-                        : task.desired() == TaskState.READY ? "restarting" : task.stateText(),
+                task.stranded()
+                        ? "unknown"
+                        : task.status().exited()
+                                ? "exited"
+                                : task.desired() == TaskState.READY
+                                        ? "restarting"
+                                        : task.stateText(),
                 deployed.findContainer(task)
                         .map(ContainerDetails::health)
                         .filter(health -> health != ContainerDetails.Health.NONE)

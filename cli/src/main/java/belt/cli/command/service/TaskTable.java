@@ -237,7 +237,7 @@ public final class TaskTable {
 
     private static Tint tint(TaskSummary task) {
         return switch (task.state()) {
-            case RUNNING, COMPLETE -> Tint.GOOD;
+            case RUNNING, COMPLETE -> task.stranded() ? Tint.BAD : Tint.GOOD;
             case FAILED, REJECTED, ORPHANED -> Tint.BAD;
             case SHUTDOWN, REMOVE -> Tint.DIM;
             default -> Tint.NOTICE;

@@ -267,6 +267,7 @@ final class Exec implements Command {
                 .min(
                         Comparator.comparing(
                                         (TaskSummary task) -> task.desired() == TaskState.SHUTDOWN)
+                                .thenComparing(TaskSummary::stranded)
                                 .thenComparingLong(TaskSummary::slot))
                 .or(() -> {
                     throw new BeltException.NotFound(

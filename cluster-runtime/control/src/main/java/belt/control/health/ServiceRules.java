@@ -82,7 +82,9 @@ record ServiceRules(
     void checkRoute(Service service, Route route, Optional<Duration> proxyOutage) {
         String name = service.spec().name();
         TaskIndex.Counts backends = tasks.counts(view, service);
-        if (backends.running() == 0 && route.redirect().isEmpty() && !hasStrandedTask(service)) {
+        if (backends.running() == 0
+                && route.redirect().isEmpty()
+                && (proxyOutage.isPresent() || !hasStrandedTask(service))) {
             found.accept(
                     Condition.of(
                                     ProblemKind.ROUTE_NO_BACKEND,

@@ -74,7 +74,7 @@ public final class Orchestrator implements ControlLoop {
                     timers,
                     restarts,
                     updater,
-                    new ReplicatedReconciler(decisions, keeper, updater),
+                    new ReplicatedReconciler(orchestratorState, decisions, keeper, updater),
                     new GlobalReconciler(orchestratorState, decisions, keeper, updater, stranded),
                     new JobReconciler(orchestratorState, decisions, keeper),
                     stranded,

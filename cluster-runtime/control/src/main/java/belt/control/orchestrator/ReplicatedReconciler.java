@@ -1,6 +1,7 @@
 package belt.control.orchestrator;
 
 import belt.control.slot.Decisions;
+import belt.control.slot.OrchestratorState;
 import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
@@ -22,11 +23,17 @@ import org.slf4j.LoggerFactory;
 final class ReplicatedReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedReconciler.class);
 
+    private final OrchestratorState orchestratorState;
     private final Decisions decisions;
     private final SlotKeeper keeper;
     private final Updater updater;
 
-    ReplicatedReconciler(Decisions decisions, SlotKeeper keeper, Updater updater) {
+    ReplicatedReconciler(
+            OrchestratorState orchestratorState,
+            Decisions decisions,
+            SlotKeeper keeper,
+            Updater updater) {
+        this.orchestratorState = orchestratorState;
         this.decisions = decisions;
         this.keeper = keeper;
         this.updater = updater;
@@ -36,7 +43,7 @@ final class ReplicatedReconciler {
     void reconcile(ServiceSlots slots, ServiceMode.Replicated wanted) {
         List<Slot> standing = standing(slots);
         if (standing.size() > wanted.replicas()) {
-            remove(slots, victims(standing, (int) wanted.replicas()));
+            remove(slots, victims(slots, standing, (int) wanted.replicas()));
             standing = standing(slots);
         }
         // new slots are created last: they are up to date and need no further work
@@ -96,8 +103,8 @@ final class ReplicatedReconciler {
         }
     }
 
-    /// Swarm's choice: first slots that are not running, then those on the nodes with most tasks of the service.
-    List<Slot> victims(List<Slot> standing, int keep) {
+    /// Swarm's choice: first slots that are not running or whose node is down, then those on the nodes with most tasks of the service.
+    private List<Slot> victims(ServiceSlots slots, List<Slot> standing, int keep) {
         List<Slot> ordered = new ArrayList<>(standing);
         ordered.sort(
                 Comparator.<Slot, Boolean>comparing(slot -> !runs(slot))
@@ -106,7 +113,11 @@ final class ReplicatedReconciler {
         Map<Slot, Integer> rank = new HashMap<>();
         for (Slot slot : ordered) {
             List<Task> live = decisions.live(slot);
-            NodeId node = live.size() == 1 ? live.getFirst().nodeId() : null;
+            NodeId node =
+                    live.size() == 1
+                                    && !orchestratorState.isSilent(slots.service(), live.getFirst())
+                            ? live.getFirst().nodeId()
+                            : null;
             rank.put(slot, node == null ? Integer.MAX_VALUE : perNode.merge(node, 1, Integer::sum));
         }
         ordered.sort(Comparator.comparingInt(slot -> rank.getOrDefault(slot, Integer.MAX_VALUE)));

@@ -2,6 +2,7 @@ package belt.control.orchestrator;
 
 import belt.control.slot.OrchestratorState;
 import belt.model.Availability;
+import belt.model.ClusterRestore;
 import belt.model.Node;
 import belt.model.NodeState;
 import belt.model.RestartCondition;
@@ -46,12 +47,20 @@ final class StrandedTasks {
                         && task.state() == TaskState.RUNNING
                         && isOnlyDown(node)
                         && mayStay(service.spec())
+                        && !isTrial()
                         && state.meetsConstraints(service, node)
                         && isBound(service, task, node);
         if (kept) {
             services.add(service.id());
         }
         return kept;
+    }
+
+    /// The down nodes of a trial restore belong to the original cluster, whose tasks must not get the trial's connections.
+    private boolean isTrial() {
+        return store.read(view -> view.find(ClusterRestore.KIND, ClusterRestore.NAME))
+                .filter(ClusterRestore::trial)
+                .isPresent();
     }
 
     private static boolean isOnlyDown(Node node) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.NetworkMessage;
 import belt.core.ClaimLabel;
+import belt.model.ClusterRestore;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
@@ -88,5 +89,34 @@ class StrandedTasksTest extends FedNodes {
                         VolumeClaim.of("data1", cluster.node(node(1))).withMoving(true),
                         Action.ANY_VERSION));
         assertThat(serving()).isEqualTo(second);
+    }
+
+    @Test
+    void scalingDownRemovesTheStrandedTaskFirst() {
+        for (int slot = 1; slot <= 2; slot++) {
+            cluster.propose(
+                    new Action.PutClaim(
+                            VolumeClaim.of("data" + slot, cluster.node(node(slot))), 0));
+        }
+        ServiceId db =
+                create(service("db", 2, 8080).withLabel(ClaimLabel.NAME, "data{{.Task.Slot}}"));
+        assertThat(serving()).hasSize(2);
+        cluster.down(node(1));
+        List<String> healthy = serving();
+        cluster.scale(db, 1);
+        assertThat(serving()).hasSize(1).isEqualTo(healthy);
+    }
+
+    @Test
+    void aTrialRestoreDoesNotUseTheTasksOfTheOriginal() {
+        create(service("db", 1, 8080).withConstraints(List.of("node.hostname==n0")));
+        assertThat(serving()).hasSize(1);
+        cluster.propose(
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(
+                                ClusterRestore.NAME, ClusterRestore.of(List.of(), true)),
+                        Action.ANY_VERSION));
+        cluster.down(node(0));
+        assertThat(serving()).isEmpty();
     }
 }

@@ -448,4 +448,15 @@ class HealthMonitorTest {
         world.monitor.reported(world.worker, List.of(new NodeWarning.Backend(web, 80, true)));
         world.expect(60, "started route-no-backend a.test/");
     }
+
+    @Test
+    void withoutAProxyATaskOnADownNodeIsNoBackend() {
+        ServiceId web = routed(false);
+        cluster.update(web, on("w1", cluster.service(web).spec()));
+        world.pass(30);
+        cluster.down(world.worker);
+        world.pass(120);
+        assertThat(world.takeAlerts())
+                .contains("started route-no-proxy a.test/", "started route-no-backend a.test/");
+    }
 }

@@ -125,7 +125,8 @@ public final class DeployedProject {
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
-                        .filter(task -> task.running() && !task.containerId().isEmpty())
+                        .filter(task ->
+                                task.running() && !task.stranded() && !task.containerId().isEmpty())
                         .toList();
         if (running.isEmpty()) {
             return Map.of();
@@ -250,7 +251,8 @@ public final class DeployedProject {
                                                 : " has failed: " + task.status().error()))
                         .withRemedy("belt compose logs " + key(service));
             }
-            if (task.state().before(TaskState.RUNNING)) {
+            if (task.state().before(TaskState.RUNNING)
+                    || (task.stranded() && service.spec().replicated())) {
                 // fails if the service is in a crash loop
                 convergence.await(List.of(service.name()), Progress.NONE, false);
                 return false;

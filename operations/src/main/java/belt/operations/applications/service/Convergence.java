@@ -152,7 +152,9 @@ public final class Convergence {
                     }
                     return dependency.condition() == Dependency.Condition.SERVICE_STARTED
                                     && poll.tasks().of(now).stream()
-                                            .anyMatch(task -> STARTED.contains(task.state()))
+                                            .anyMatch(task ->
+                                                    STARTED.contains(task.state())
+                                                            && !task.stranded())
                             || wait.isOver(poll, now, Progress.NONE);
                 });
     }
@@ -340,7 +342,9 @@ public final class Convergence {
                 && poll.tasks().of(service).stream()
                                 .filter(task ->
                                         task.status().exited()
-                                                || (task.running() && !task.desired().terminal()))
+                                                || (task.running()
+                                                        && !task.stranded()
+                                                        && !task.desired().terminal()))
                                 .map(TaskSummary::slot)
                                 .distinct()
                                 .count()
@@ -462,7 +466,9 @@ public final class Convergence {
         return ended
                 + bySlot.values().stream()
                         .filter(task ->
-                                !task.desired().terminal() && task.state() != TaskState.COMPLETE)
+                                !task.desired().terminal()
+                                        && task.state() != TaskState.COMPLETE
+                                        && !task.stranded())
                         .count();
     }
 }

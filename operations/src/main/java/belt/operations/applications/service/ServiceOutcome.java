@@ -37,7 +37,8 @@ public final class ServiceOutcome {
         if (update.isEmpty() && service.running() > 0) {
             return false;
         }
-        return upToDate.of(service).stream().anyMatch(task -> !task.status().error().isEmpty());
+        return upToDate.of(service).stream()
+                .anyMatch(task -> !task.stranded() && !task.status().error().isEmpty());
     }
 
     /// Whether deploying it runs it once: a job without a schedule, or a service that has exited successfully and is not restarted.

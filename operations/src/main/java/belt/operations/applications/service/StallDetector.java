@@ -65,7 +65,7 @@ public final class StallDetector {
         var stalls = new ArrayList<Stall>();
         for (var each : newest.entrySet()) {
             TaskSummary task = each.getValue();
-            if (task.running() || task.state() == TaskState.SHUTDOWN) {
+            if ((task.running() && !task.stranded()) || task.state() == TaskState.SHUTDOWN) {
                 continue; // as it should be, or no longer wanted
             }
             Optional<Stall> stall = stall(each.getKey(), task, restartDelay, now);
@@ -94,7 +94,9 @@ public final class StallDetector {
             return Optional.of(new Stall(reason(failures.getLast()), failures));
         }
         boolean unplaced =
-                newest.state() == TaskState.PENDING && !newest.status().error().isEmpty();
+                newest.stranded()
+                        || (newest.state() == TaskState.PENDING
+                                && !newest.status().error().isEmpty());
         boolean over = ENDINGS.contains(newest.state()) && newest.desired() != TaskState.RUNNING;
         if (!unplaced && !over) {
             idleSince.remove(place);

@@ -99,7 +99,10 @@ public final class TaskDialer {
                 .map(name -> name.tasks(manager, found))
                 .orElseGet(() -> manager.tasks().sample(found, Map.of()).tasks())
                 .stream()
-                .filter(task -> task.running() && task.desired().before(TaskState.SHUTDOWN))
+                .filter(task ->
+                        task.running()
+                                && !task.stranded()
+                                && task.desired().before(TaskState.SHUTDOWN))
                 .min(
                         Comparator.comparing((TaskSummary task) -> !task.id().equals(preferred))
                                 .thenComparingLong(TaskSummary::slot))

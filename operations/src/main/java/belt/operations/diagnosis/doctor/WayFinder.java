@@ -127,7 +127,7 @@ public final class WayFinder {
         var tasks = new LinkedHashMap<String, Place>();
         for (TaskSummary task : all) {
             String node = names.getOrDefault(task.nodeId(), task.nodeId());
-            if (task.running()) {
+            if (task.running() && !task.stranded()) {
                 String which = task.slot() == 0 ? node : Long.toString(task.slot());
                 tasks.put(task.id(), new Place(service.name() + "." + which, node));
             }

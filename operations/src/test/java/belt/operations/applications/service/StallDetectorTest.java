@@ -3,6 +3,7 @@ package belt.operations.applications.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.TaskSummary;
+import belt.model.TaskStatus;
 import belt.operations.Summaries;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +85,15 @@ class StallDetectorTest {
             assertThat(look()).isEmpty();
         }
         assertThat(look()).startsWith("no suitable node");
+    }
+
+    @Test
+    void aTaskOnADownNodeIsWaitedForAWhile() {
+        task(1, "running", "running", TaskStatus.NODE_DOWN);
+        for (int i = 0; i < 10; i++) {
+            assertThat(look()).isEmpty();
+        }
+        assertThat(look()).isEqualTo("its node is down (0)");
     }
 
     @Test

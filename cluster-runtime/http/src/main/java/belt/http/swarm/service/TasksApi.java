@@ -10,11 +10,13 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.model.Network;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
+import belt.model.TaskStatus;
 import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
@@ -58,11 +60,24 @@ public final class TasksApi {
 
     private static Row row(View view, Task task) {
         return new Row(
-                task,
+                isStranded(view, task)
+                        ? task.withStatus(
+                                task.status().withError(TaskStatus.NODE_DOWN), task.meta())
+                        : task,
                 view.spec(task.serviceId(), task.specVersion()).orElse(null),
                 task.attachments().stream()
                         .flatMap(each -> view.network(each.network()).stream())
                         .toList());
+    }
+
+    private static boolean isStranded(View view, Task task) {
+        NodeId id = task.nodeId();
+        return id != null
+                && task.state() == TaskState.RUNNING
+                && task.desired() == TaskState.RUNNING
+                && view.node(id)
+                        .filter(node -> node.status().state() == NodeState.DOWN)
+                        .isPresent();
     }
 
     private void inspect(
