@@ -145,6 +145,8 @@ final class Cluster {
     void awaitApplication() throws Exception {
         shell.checks.await("all services have converged", this::hasConverged);
         workloads.checkRows();
+        // A task that was lost with its machine counts as running until its node has reported.
+        shell.checks.await("all services are still converged", this::hasConverged);
         workloads.checkFiles();
     }
 
