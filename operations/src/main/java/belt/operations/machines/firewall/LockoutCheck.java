@@ -175,6 +175,10 @@ public record LockoutCheck(
                 || address.isEmpty() && !runs(machine)) {
             return Optional.empty();
         }
+        if (address.isEmpty() && !ranges.fixed(operator, provider).isEmpty()) {
+            // The operator has stated the address, so the machines must stay repairable.
+            return Optional.empty();
+        }
         String admits =
                 admitted.isEmpty()
                         ? "no admin"
