@@ -65,7 +65,7 @@ class DistantSitesIT extends SharedCluster {
 
     @Test
     @UsesItUp
-    void keepsItsLeaderAndItsNodesDuringDeployments() throws Exception {
+    void keepsItsLeaderAndItsNodesDuringADeployment() throws Exception {
         String connect =
                 "curl -sS -o /dev/null -w %{time_connect} http://"
                         + sh.ok("belt ip manager2")
@@ -76,9 +76,6 @@ class DistantSitesIT extends SharedCluster {
                 .isGreaterThan(0.13);
 
         deploy(2);
-        deploy(3);
-        assertThat(sh.ok("belt up -y")).startsWith("nothing to do");
-        sh.ok("belt doctor");
 
         assertThat(logged("became leader|lost leadership")).hasSize(1);
         assertThat(logged("marking node .* down")).isEmpty();

@@ -41,7 +41,9 @@ class HetznerIT extends CloudClusterContract {
     void aJoiningMachineWaitsForItsPrivateAddress() {
         assertThat(ok("ssh", "joiner1", "--", "cat /var/log/belt/join.log"))
                 .containsSubsequence(
-                        "waiting for an address in 10.", "joiner1 at 10.", "Setting up docker.io");
+                        "waiting for an address in 172.16.",
+                        "joiner1 at 172.16.",
+                        "Setting up docker.io");
     }
 
     @Test
