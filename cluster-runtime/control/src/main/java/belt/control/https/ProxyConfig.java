@@ -2,7 +2,7 @@ package belt.control.https;
 
 import belt.core.BeltException;
 import belt.model.FileKind;
-import belt.model.route.BackendChecks;
+import belt.model.health.BackendChecks;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;

@@ -1,7 +1,6 @@
-package belt.model.route;
+package belt.model.health;
 
 import belt.model.ServiceId;
-import belt.model.health.NodeWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
