@@ -12,6 +12,12 @@ public final class CloudBedMain {
     /// @param args the clone, a folder for the disks, a seed or nothing, {@link Condition}s separated by blanks,
     ///     the command and its arguments
     public static void main(String[] args) throws IOException, InterruptedException {
+        // The servers of a bed that failed to close would keep the JVM alive.
+        Thread.currentThread()
+                .setUncaughtExceptionHandler((_, failure) -> {
+                    failure.printStackTrace();
+                    System.exit(1);
+                });
         Condition[] conditions =
                 Stream.of(args[3].split(" "))
                         .filter(name -> !name.isEmpty())

@@ -20,6 +20,9 @@ final class FakeServer {
     /// Null without a network.
     @Nullable Map<String, @Nullable Object> network;
 
+    /// Copied at creation: deleting a key from the project does not affect a server.
+    List<String> publicKeys = List.of();
+
     String privateAddress = "";
     boolean hangs;
     int restarts;

@@ -78,7 +78,10 @@ final class ServerCalls {
                 Documents.text(asked, "user_data").getBytes(StandardCharsets.UTF_8).length
                         <= 32 << 10,
                 "user_data");
-        Documents.list(asked, "ssh_keys").forEach(key -> shared.require("ssh_keys", key));
+        List<String> keys =
+                Documents.list(asked, "ssh_keys").stream()
+                        .map(key -> Documents.text(shared.require("ssh_keys", key), "public_key"))
+                        .toList();
         if (servers.values().stream().anyMatch(each -> each.name().equals(name))) {
             throw new Refusal(409, "uniqueness_error", "server name is already used");
         }
@@ -86,6 +89,7 @@ final class ServerCalls {
             throw new Refusal(403, "resource_limit_exceeded", "server limit reached");
         }
         var server = new FakeServer(id, asked, now, delay, addresses.apply(id), offers);
+        server.publicKeys = keys;
         requireOffered(server.type, server, now);
         Object group = asked.get("placement_group");
         if (group != null) {
@@ -208,17 +212,17 @@ final class ServerCalls {
         String range = Documents.text(network, "ip_range");
         var inbound = new ArrayList<>(shared.openings(server.labels));
         inbound.add(new CloudGuest.Opening("all", 0, 0, List.of(range)));
-        List<String> keys =
-                Documents.list(server.asked, "ssh_keys").stream()
-                        .map(key -> Documents.text(shared.require("ssh_keys", key), "public_key"))
-                        .toList();
         return new CloudGuest(
                 Long.toString(server.id),
                 server.status(now).matches("running|stopping"),
                 server.restarts,
                 Long.parseLong(Documents.text(server.type, "memory")) << 30,
                 new CloudGuest.Seed(
-                        server.name(), "root", keys, Documents.text(server.asked, "user_data"), 0),
+                        server.name(),
+                        "root",
+                        server.publicKeys,
+                        Documents.text(server.asked, "user_data"),
+                        0),
                 new CloudGuest.Addresses(
                         "hetzner-" + network.get("id"),
                         range,
