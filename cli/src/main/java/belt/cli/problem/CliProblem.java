@@ -13,7 +13,7 @@ public enum CliProblem implements ProblemCode {
     NO_TERMINAL("cli.no-terminal", "Run it in a terminal, or with -o json where it has that"),
     SELF_TEST(
             "cli.self-test-failed",
-            "Mend what the lines that begin with BROKEN say, then run the test again"),
+            "Correct the cause shown at BROKEN and run the test again; if a size is sold out, choose another with --size"),
     NO_BUNDLE("cli.no-node-bundle", "Use a distribution that dev/package built");
 
     private final String id;

@@ -226,6 +226,7 @@ public final class MembershipWiring {
                 context.cluster(),
                 power,
                 new Reboots(
+                        context.cluster(),
                         workspace.providers(),
                         power,
                         access.ssh(),

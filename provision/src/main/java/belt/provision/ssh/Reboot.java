@@ -26,12 +26,26 @@ public final class Reboot {
     public static Optional<SshSession> run(
             SshSession session, Login login, Duration limit, StopRequest stop)
             throws InterruptedException {
-        String before = session.run(BOOT).stdout();
+        String before = identity(session);
         try {
             session.run(RemoteCommand.of("systemctl reboot 2>/dev/null || reboot").root());
         } catch (BeltException.Unreachable _) {
             // it went down before it could answer
         }
+        return await(before, login, limit, stop);
+    }
+
+    /// A text that changes with every boot.
+    public static String identity(SshSession session) throws InterruptedException {
+        return session.run(BOOT).stdout();
+    }
+
+    /// Waits for a boot other than the one with this {@link #identity}.
+    ///
+    /// @return a session after the reboot; empty if there is none within the limit
+    public static Optional<SshSession> await(
+            String before, Login login, Duration limit, StopRequest stop)
+            throws InterruptedException {
         Deadline deadline = Deadline.in(limit);
         do {
             stop.check();
@@ -49,7 +63,9 @@ public final class Reboot {
         boolean rebooted = false;
         try {
             next = login.connect();
-            rebooted = !next.run(BOOT).stdout().equals(before);
+            var boot = next.run(BOOT);
+            // A shutdown can end the command before its output is complete.
+            rebooted = !before.startsWith(boot.stdout());
         } catch (BeltException.Unreachable | BeltException.Refused _) {
             // sshd refuses logins while the host starts or stops
         } finally {

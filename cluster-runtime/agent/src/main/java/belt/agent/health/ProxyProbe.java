@@ -2,8 +2,8 @@ package belt.agent.health;
 
 import belt.agent.ingress.TaskSockets;
 import belt.agent.task.RunningTask;
-import belt.model.health.NodeWarning;
 import belt.model.health.BackendChecks;
+import belt.model.health.NodeWarning;
 import belt.model.route.ProxyLabels;
 import java.io.IOException;
 import java.net.Socket;

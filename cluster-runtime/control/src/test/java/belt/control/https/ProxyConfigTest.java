@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.Deadline;
 import belt.model.FileKind;
-import belt.model.health.NodeWarning;
 import belt.model.health.BackendChecks;
+import belt.model.health.NodeWarning;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProbeRequest;
 import belt.model.route.ProxyLabels;

@@ -80,7 +80,7 @@ public final class MachineSteps {
                 switch (change) {
                     case START -> power::start;
                     case STOP -> power::stop;
-                    case RESTART -> power::restart;
+                    case RESTART -> reboots::throughProvider;
                     case KILL -> power::kill;
                 });
     }
