@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// read only for a server that is off or has no private address, so that healthy servers cost no requests. Thread-safe.
 final class ServerStates {
     /// Until then, a missing private address is no reason to read the actions.
-    private static final Duration USUAL_BOOT = Duration.ofMinutes(1);
+    private static final Duration MAX_NORMAL_BOOT = Duration.ofMinutes(1);
 
-    private static final Duration LONGEST_BOOT = Duration.ofMinutes(5);
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
     /// An older server that is off counts as stopped, without a request.
     private static final Duration RECENT = Duration.ofDays(1);
@@ -43,7 +43,7 @@ final class ServerStates {
             return machine.state(MachineState.CHANGING, status);
         }
         if (status.equals("initializing")
-                || (!attached && isYounger(server, checked ? USUAL_BOOT : LONGEST_BOOT))) {
+                || (!attached && isYounger(server, checked ? MAX_NORMAL_BOOT : BOOT_TIMEOUT))) {
             return machine.state(MachineState.NEW);
         }
         if (attached && status.equals("running")) {
@@ -89,7 +89,7 @@ final class ServerStates {
             return machine.state(MachineState.FAILED, Failures.describe(failed.get()));
         }
         // the listing is older than the actions, so one that has just ended may not show there yet
-        Instant since = clock.instant().minus(LONGEST_BOOT);
+        Instant since = clock.instant().minus(BOOT_TIMEOUT);
         return actions.stream()
                         .anyMatch(each ->
                                 !each.has("finished") || each.time("finished").isAfter(since))
