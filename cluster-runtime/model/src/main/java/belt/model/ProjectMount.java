@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// @param source the {@link Mount#source} that gets the files: a volume's name, or the relative path of a read-only bind
 /// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
 /// @param seedOnly whether a volume gets the files only once, rather than with each new version
-/// @param origin the project directory from which this version was first shipped to a volume; empty if unknown
+/// @param origin the project directory from which this version was first shipped; empty if unknown
 /// @param dataPaths paths in the volume that are declared as data, which updates leave alone once they are seeded
 /// @param filePaths paths in the volume that are declared as files, where a change in the project replaces a container's change
 public record ProjectMount(

@@ -1,5 +1,8 @@
 package belt.operations.applications.bind;
 
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
 import belt.core.ShellWords;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
@@ -76,14 +79,14 @@ final class BindContents {
                 root -> {
                     String path = bind.relative(root);
                     BindImage image = read(bind, root, false);
-                    var mount = new ProjectMount(path, image.reference(), false);
+                    ProjectMount mount = findUnchanged(path, image).orElse(new ProjectMount(path, image.reference(), false, bind.project().toString()));
                     if (Files.notExists(root) && layout.below(root).isEmpty()) {
                         ServiceSpec live = state.services().get(bind.service());
                         if (live != null
                                 && live.container().projectMounts().stream()
                                         .anyMatch(each ->
                                                 each.source().equals(path)
-                                                        && !each.equals(mount))) {
+                                                        && !image.matches(each))) {
                             throw bind.invalid(
                                     BindProblem.MISSING,
                                     root,
@@ -93,7 +96,7 @@ final class BindContents {
                     }
                     sources.add(
                             new BindPlan.Source(
-                                    path, "files, shipped read-only to the nodes", image));
+                                    path, "files, shipped read-only to the nodes", upload(image, mount.image())));
                     return mount;
                 });
     }
@@ -135,7 +138,7 @@ final class BindContents {
             return state.findDeployed(volume).orElse(new ProjectMount(volume, "", true));
         }
         BindImage image = read(bind, root, false);
-        List<Path> data = declaredIn(root, BindKind.DATA);
+        Optional<ProjectMount> unchanged = findUnchanged(volume, image); String version = unchanged.map(ProjectMount::image).orElse(image.reference()); List<Path> data = declaredIn(root, BindKind.DATA);
         List<Path> files = declaredIn(root, BindKind.FILES);
         sources.add(
                 new BindPlan.Source(
@@ -153,18 +156,14 @@ final class BindContents {
                                                                 .toList()))
                                 + (state.volumes().contains(volume)
                                         ? ""
-                                        : " (with :ro it needs no volume)"),
-                        image));
+                                        : " (with :ro it needs no volume)"), upload(image, version)));
         data.forEach(each ->
                 sources.add(
                         new BindPlan.Source(
                                 bind.relative(each),
                                 "data in volume " + volume + ", never overwritten",
                                 null)));
-        Optional<ProjectMount> unchanged =
-                state.deployed(volume)
-                        .filter(each -> each.image().equals(image.reference()))
-                        .findFirst();
+        
         if (unchanged.isEmpty()) {
             findOtherOrigin(bind, volume)
                     .ifPresent(origin ->
@@ -173,15 +172,21 @@ final class BindContents {
                                             .formatted(path, origin, OTHER_PROJECT)));
         }
         return new ProjectMount(
-                volume,
-                image.reference(),
-                false,
+                volume, version, false,
                 unchanged.map(ProjectMount::origin).orElse(bind.project().toString()),
                 inVolume(root, data),
                 inVolume(root, files));
     }
 
-    /// The sources in a volume whose mounts declare this kind.
+    /// The deployed version that has these files, preferably with the same owners and modes.
+private Optional<ProjectMount> findUnchanged(String source, BindImage image) {
+ return state.deployed(source).filter(image::matches).max(Comparator.comparing(each -> each.image().equals(image.reference())));
+}
+
+/// Nothing is uploaded while the services keep the version of another checkout.
+private static @Nullable BindImage upload(BindImage image, String version) { return version.equals(image.reference()) ? image : null; }
+
+/// The sources in a volume whose mounts declare this kind.
     private List<Path> declaredIn(Path root, BindKind kind) {
         return binds.stream().collect(Collectors.groupingBy(Bind::source)).entrySet().stream()
                 .filter(each ->
@@ -232,7 +237,7 @@ final class BindContents {
             } else if (bind.declared() == null
                     && Files.exists(root)
                     && deployed.filter(
-                                    seed -> seed.image().equals(read(bind, root, true).reference()))
+                                    seed -> read(bind, root, true).matches(seed))
                             .isEmpty()) {
                 notices.accept(
                         "%s is already in the cluster, so a local chown or chmod has no effect. To change its owner, run: %s. Set x-belt: {bind: data} on the mount to hide this notice"

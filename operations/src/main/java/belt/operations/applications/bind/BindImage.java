@@ -1,5 +1,10 @@
 package belt.operations.applications.bind;
 
+import java.util.StringJoiner;
+import java.security.MessageDigest;
+import belt.operations.applications.image.Checkout;
+import belt.model.ProjectMount;
+
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.Sha256;
@@ -12,19 +17,23 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.Map;
 
 /// The files of a bind as a cluster image with one layer. Its digest depends on names, content, modes and owners, but not on times.
-public final class BindImage {
+/// Its tag begins with a second digest, which leaves out the owner and umask of the {@link Checkout}.
+public final class BindImage { private static final int PORTABLE_DIGITS = 10;
+
+
     private final Bind bind;
     private final Path root;
     private final SourceTree tree;
     private final Layer layer;
     private final ClusterImage image;
 
-    private record Layer(String digest, long sizeBytes) {}
+    private record Layer(String digest, String contentDigest, long sizeBytes) {}
 
     /// Reads all files once.
     BindImage(String stack, Bind bind, Path root, SourceTree tree) {
@@ -41,7 +50,7 @@ public final class BindImage {
         image =
                 new ClusterImage(
                         "files/" + Sha256.ofText(stack + bind.relative(root)).substring(0, 12),
-                        digest.substring(0, ClusterImage.BUILD_TAG_DIGITS),
+                        portableDigest().substring(0, PORTABLE_DIGITS) + digest.substring(PORTABLE_DIGITS, ClusterImage.BUILD_TAG_DIGITS),
                         "sha256:" + digest);
     }
 
@@ -53,7 +62,22 @@ public final class BindImage {
         return image.name() + "@" + image.digest();
     }
 
-    /// Writes the image in the format of `docker save`.
+    /// Whether a deployed version has these files. In the directory that shipped it, any new owner or mode is deliberate.
+boolean matches(ProjectMount deployed) {
+ boolean otherCheckout = !deployed.origin().equals(bind.project().toString());
+ return ClusterImage.find(deployed.image()).filter(other -> other.repository().equals(image.repository()))
+  .filter(other -> other.digest().equals(image.digest()) || (otherCheckout && other.tag().regionMatches(0, image.tag(), 0, PORTABLE_DIGITS))).isPresent();
+}
+
+private String portableDigest() {
+ Checkout checkout = Checkout.of(bind.project());
+ var text = new StringJoiner("\0").add(layer.contentDigest());
+ tree.entries().forEach((path, entry) -> text.add(entry.name()).add(entry.type() + " " + entry.sizeBytes()).add(entry.linkTarget())
+   .add((tree.isMountPoint(path) ? Checkout.STANDARD : checkout).describe(entry)));
+ return Sha256.ofText(text.toString());
+}
+
+/// Writes the image in the format of `docker save`.
     ///
     /// @throws BeltException.InvalidInput if the files have changed since they were first read
     public void writeTo(OutputStream out) throws IOException {
@@ -91,15 +115,15 @@ public final class BindImage {
                         count += length;
                     }
                 };
-        var tar = new TarOutput(measured);
+        var tar = new TarOutput(measured); MessageDigest contents = Sha256.algorithm();
         for (Map.Entry<Path, TarEntry> each : tree.entries().entrySet()) {
             try (InputStream content = open(each.getKey(), each.getValue().sizeBytes())) {
-                tar.copyWithOwner(each.getValue(), content);
+                tar.copyWithOwner(each.getValue(), new DigestInputStream(content, contents));
             }
         }
         tar.finish();
         return new Layer(
-                HexFormat.of().formatHex(measured.getMessageDigest().digest()), measured.count);
+                HexFormat.of().formatHex(measured.getMessageDigest().digest()), HexFormat.of().formatHex(contents.digest()), measured.count);
     }
 
     private InputStream open(Path file, long sizeBytes) {

@@ -1,5 +1,7 @@
 package belt.operations.applications.bind;
 
+import java.util.HashSet;
+
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.tar.TarEntry;
@@ -28,7 +30,7 @@ final class SourceTree {
     private final boolean data;
     private final Map<Path, TarEntry> entries = new TreeMap<>();
     private final List<String> omitted = new ArrayList<>();
-    private long sizeBytes;
+    private final Set<Path> mountPoints = new HashSet<>(); private long sizeBytes;
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
@@ -51,7 +53,10 @@ final class SourceTree {
         return entries;
     }
 
-    List<String> omitted() {
+    /// Whether an entry was added for a mount, and has no local owner or mode.
+boolean isMountPoint(Path path) { return mountPoints.contains(path); }
+
+List<String> omitted() {
         return omitted;
     }
 
@@ -158,7 +163,7 @@ final class SourceTree {
 
     private void addMountPoint(Path path) {
         for (Path each = path; each != null && each.startsWith(root); each = each.getParent()) {
-            entries.putIfAbsent(
+            if (entries.containsKey(each)) { continue; } mountPoints.add(each); entries.put(
                     each,
                     new TarEntry(
                             name(each),

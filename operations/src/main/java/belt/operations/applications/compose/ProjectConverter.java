@@ -1,5 +1,7 @@
 package belt.operations.applications.compose;
 
+import belt.operations.applications.image.Checkout;
+
 import belt.client.JsonObject;
 import belt.model.FileKind;
 import belt.model.FileSpec;
@@ -50,8 +52,7 @@ public final class ProjectConverter {
                         environment.xdg("XDG_CACHE_HOME", ".cache").resolve("digests"),
                         environment.clock());
         this.sources =
-                new ProjectBuilds(
-                        stack, compose.builds(), compose.tool() == Tool.COMPOSE ? cache : null);
+                compose.tool() == Tool.COMPOSE ? new ProjectBuilds(stack, compose.builds(), cache, Checkout.of(compose.directory())) : new ProjectBuilds(stack, compose.builds(), null, Checkout.STANDARD);
     }
 
     /// Reads secrets, configs and build contexts.

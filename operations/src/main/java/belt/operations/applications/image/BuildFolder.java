@@ -31,7 +31,7 @@ final class BuildFolder {
     ///
     /// @param root a real path
     /// @param added texts that count in the digest in place of the files with these names
-    record Selection(Path root, Path ignoreFile, Map<String, String> added) {}
+    record Selection(Path root, Path ignoreFile, Map<String, String> added, Checkout checkout) {}
 
     private final Selection selection;
     private final DockerIgnore ignore;
@@ -139,10 +139,10 @@ final class BuildFolder {
             note(whole, "link", name, target);
             entries.add(new ContextEntry(ContextEntry.Kind.LINK, name, mode, modified, 0, target));
         } else if (file.isDirectory()) {
-            note(whole, "folder", name, Integer.toString(mode));
+            note(whole, "folder", name, Integer.toString(selection.checkout().buildMode(mode)));
             entries.add(new ContextEntry(ContextEntry.Kind.DIRECTORY, name, mode, modified, 0, ""));
         } else if (file.isRegularFile()) {
-            note(whole, "file", name, mode + " " + file.size());
+            note(whole, "file", name, selection.checkout().buildMode(mode) + " " + file.size());
             String content;
             if (cache != null && file.size() >= DigestCache.MINIMUM_BYTES) {
                 content = cache.digest(path, () -> read(path, _ -> {}));

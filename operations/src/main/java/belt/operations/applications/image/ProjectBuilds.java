@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The builds of a compose project and the references between them. As in Compose, a built image is known to the other services by its
 /// service's `image`, by its `tags`, and as `PROJECT-SERVICE`.
 public final class ProjectBuilds {
-    private final String project;
+    private final String project; private final Checkout checkout;
     private final @Nullable DigestCache cache;
     private final Map<String, BuildDefinition> definitions;
     private final Set<Path> secrets = new HashSet<>();
@@ -34,8 +34,8 @@ public final class ProjectBuilds {
 
     /// @param definitions by the services' names in the file
     /// @param cache changes the tags of images with large files, so stacks, which earlier versions may have built, have none
-    public ProjectBuilds(
-            String project, Map<String, BuildDefinition> definitions, @Nullable DigestCache cache) {
+    /// @param checkout the standard one for stacks, for the same reason
+public ProjectBuilds(String project, Map<String, BuildDefinition> definitions, @Nullable DigestCache cache, Checkout checkout) { this.checkout = checkout;
         this.cache = cache;
         this.project = project;
         this.definitions = new TreeMap<>(definitions);
@@ -152,7 +152,7 @@ public final class ProjectBuilds {
 
     private BuildFolder folder(Path path, Path ignoreFile, Map<String, String> added)
             throws IOException {
-        var selection = new BuildFolder.Selection(path.toRealPath(), ignoreFile, added);
+        var selection = new BuildFolder.Selection(path.toRealPath(), ignoreFile, added, checkout);
         BuildFolder folder = folders.get(selection);
         if (folder == null) {
             folder = new BuildFolder(selection, secrets, cache);

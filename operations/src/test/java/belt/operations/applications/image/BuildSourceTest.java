@@ -1,5 +1,7 @@
 package belt.operations.applications.image;
 
+import java.util.HashSet;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -45,7 +47,7 @@ class BuildSourceTest {
                                 folder,
                                 SilentEnvironment.of(folder, Map.of(), ""))
                         .builds(),
-                null);
+                null, Checkout.of(folder));
     }
 
     /// @param keys of `build`, besides the context
@@ -219,4 +221,16 @@ class BuildSourceTest {
         assertThatThrownBy(() -> project(text).find("web", ""))
                 .hasMessageEndingWith("depend on each other: web -> base -> web");
     }
+
+@Test void aPermissiveUmaskKeepsTheNameButAChmodChangesIt() throws IOException {
+ Path main = write("app/main", "1");
+ var names = new HashSet<ClusterImage>();
+ for (int mode : List.of(0644, 0664, 0666)) {
+  for (Path file : List.of(main, folder.resolve("app/Dockerfile"), write("compose.yaml", ""))) { Files.setAttribute(file, "unix:mode", mode); }
+  names.add(source("").image());
+ }
+ assertThat(names).hasSize(1);
+ Files.setAttribute(main, "unix:mode", 0644);
+ assertThat(source("").image()).isNotIn(names);
+}
 }

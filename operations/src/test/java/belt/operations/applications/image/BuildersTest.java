@@ -46,7 +46,7 @@ class BuildersTest {
                         List.of(),
                         List.of(),
                         true);
-        return new ProjectBuilds("shop", Map.of("web", definition), null)
+        return new ProjectBuilds("shop", Map.of("web", definition), null, Checkout.STANDARD)
                 .find("web", "")
                 .orElseThrow();
     }
