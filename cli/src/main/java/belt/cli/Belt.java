@@ -106,7 +106,7 @@ public final class Belt {
         int exit = belt.delivered(belt.guarded(words));
         belt.endEcho.run();
         if (exit != Exit.DONE && belt.interrupts.exitCode() == 0) {
-            belt.watch.flatMap(LockoutWatch::offerFix).ifPresent(fix -> run(fix, io, tree));
+            belt.watch.flatMap(each -> each.offerFix(words)).ifPresent(fix -> run(fix, io, tree));
         }
         io.err().flush();
         if (belt.recorded) {

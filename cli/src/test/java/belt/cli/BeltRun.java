@@ -1,5 +1,7 @@
 package belt.cli;
 
+import java.io.InputStream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Tree;
@@ -17,13 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The command line in this process, without a terminal, in a folder of its own.
+/// The command line in this process, by default without a terminal, in a folder of its own.
 final class BeltRun {
     final Map<String, String> env = new HashMap<>();
     String out = "";
     String err = "";
     InstantSource clock = InstantSource.system();
-    Tree tree = Belt.tree();
+    Tree tree = Belt.tree(); Terminals terminals = Terminals.NONE; InputStream in = new ByteArrayInputStream(new byte[0]);
     private final Path folder;
     private volatile ByteArrayOutputStream stdout = new ByteArrayOutputStream();
     private volatile ByteArrayOutputStream stderr = new ByteArrayOutputStream();
@@ -65,10 +67,10 @@ final class BeltRun {
                 Belt.run(
                         List.of(words),
                         new Io(
-                                new ByteArrayInputStream(new byte[0]),
+                                in,
                                 new PrintStream(stdout, true, StandardCharsets.UTF_8),
                                 new PrintStream(stderr, true, StandardCharsets.UTF_8),
-                                Terminals.NONE,
+                                terminals,
                                 Map.copyOf(env),
                                 folder,
                                 folder,

@@ -1,5 +1,7 @@
 package belt.cli.command;
 
+import java.util.Collections;
+
 import belt.core.BeltException;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.Lockout;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 /// Checks beside a slow command whether a cloud's firewall has locked the operator out, and warns at once. The command continues,
 /// because it may need no machine. The watching thread only writes `lockout`.
 public final class LockoutWatch implements Connections.Kept {
-    private static final Duration DELAY = Duration.ofSeconds(2);
+    private static final List<String> FIX = List.of("firewall", "apply"); private static final Duration DELAY = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofSeconds(8);
     private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(8);
 
@@ -103,16 +105,18 @@ public final class LockoutWatch implements Connections.Kept {
         return lockout;
     }
 
-    /// The command that admits the operator, if there is a terminal and the operator agrees to run it.
-    public Optional<List<String>> offerFix() {
+    /// The command that admits the operator, if there is a terminal on which it can show its plan and ask.
+///
+/// @param failed the words of the command that has failed; the fix never follows itself
+public Optional<List<String>> offerFix(List<String> failed) {
         return lockout.filter(found ->
                         found.selfService()
                                 && call.io().terminals().interactive()
                                 && !call.planning()
                                 && !call.prompt().yes()
-                                && call.prompt().ask("Update the firewall for your address now?"))
+                                && Collections.indexOfSubList(failed, FIX) < 0)
                 .map(found -> {
-                    var words = new ArrayList<>(List.of("firewall", "apply"));
+                    var words = new ArrayList<>(FIX);
                     cluster.ifPresent(
                             name -> words.addAll(List.of(Globals.CONTEXT.longName(), name)));
                     words.addAll(found.options());

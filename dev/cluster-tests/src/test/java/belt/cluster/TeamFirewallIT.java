@@ -58,7 +58,7 @@ class TeamFirewallIT extends SharedCluster {
         String guide = Files.readString(Operator.CLONE.resolve("docs/guides/ci.md"));
         List<String> setup = guide.lines().filter(line -> line.startsWith("belt ")).toList();
         String credential = ok(setup.getFirst());
-        ok(setup.getLast() + " -y --accept-risk lose-access --publish 8081");
+        ok(setup.getLast() + " -y --accept-risk expose --publish 8081");
 
         bed.moveOperator(RUNNER);
         assertThat(List.of(reaches(manager, 2376), reaches(manager, 22), reaches(worker, 2376)))
@@ -97,7 +97,7 @@ class TeamFirewallIT extends SharedCluster {
                 pty.spawn(["belt", "node", "ls"], agree)
                 """);
         assertThat(ok("timeout 90 python3 agree.py"))
-                .contains("Update the firewall for your address now?");
+                .containsOnlyOnce("[y/N]");
         ok("belt node ls");
     }
 
