@@ -1,7 +1,5 @@
 package belt.cli;
 
-import java.io.InputStream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Tree;
@@ -11,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +24,9 @@ final class BeltRun {
     String out = "";
     String err = "";
     InstantSource clock = InstantSource.system();
-    Tree tree = Belt.tree(); Terminals terminals = Terminals.NONE; InputStream in = new ByteArrayInputStream(new byte[0]);
+    Tree tree = Belt.tree();
+    Terminals terminals = Terminals.NONE;
+    InputStream in = new ByteArrayInputStream(new byte[0]);
     private final Path folder;
     private volatile ByteArrayOutputStream stdout = new ByteArrayOutputStream();
     private volatile ByteArrayOutputStream stderr = new ByteArrayOutputStream();

@@ -1,13 +1,11 @@
 package belt.cli;
 
-import java.io.FilterInputStream;
-import java.io.ByteArrayInputStream;
-import belt.cli.term.Terminals;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
+import belt.cli.term.Terminals;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -120,9 +118,7 @@ class TeamAccessTest {
 
     @Test
     void aChangedAddressIsReportedAndStopsUp() throws IOException {
-        Files.writeString(
-                folder.resolve("belt.yaml"),
-                "cluster: demo\nprovider: digitalocean\nmachines: [{name: node1, role: manager, size: s-1vcpu-1gb}]\n");
+        writeClusterFile();
         // A listener with a full queue drops connections, as a firewall does.
         InetAddress address = InetAddress.ofLiteral(MANAGER);
         try (var full = new ServerSocket(0, 1, address);
@@ -152,14 +148,14 @@ class TeamAccessTest {
         assertThat(folder.resolve(".belt/demo/operators")).doesNotExist();
         belt(owner, 5, APPLY + "--operator cj --api-cidr 0.0.0.0/0");
         belt(owner, 0, APPLY);
-String open = "firewall apply -y --operator ci --api-cidr ";
-belt(owner, 10, open + "0.0.0.0/0");
-assertThat(owner.err).contains("the risk expose");
-belt(owner, 0, open + "0.0.0.0/0 --accept-risk expose");
-belt(owner, 10, open + "none --accept-risk expose");
-assertThat(owner.err).contains("the risk lose-access");
-belt(owner, 0, APPLY + "--publish 80");
-belt(owner, 0, APPLY + "--publish none");
+        String open = "firewall apply -y --operator ci --api-cidr ";
+        belt(owner, 10, open + "0.0.0.0/0");
+        assertThat(owner.err).contains("the risk expose");
+        belt(owner, 0, open + "0.0.0.0/0 --accept-risk expose");
+        belt(owner, 10, open + "none --accept-risk expose");
+        assertThat(owner.err).contains("the risk lose-access");
+        belt(owner, 0, APPLY + "--publish 80");
+        belt(owner, 0, APPLY + "--publish none");
         assertThat(ocean.wall("belt.managers-demo"))
                 .filteredOn(rule -> rule.contains("0.0.0.0/0"))
                 .singleElement()
@@ -200,56 +196,77 @@ belt(owner, 0, APPLY + "--publish none");
         assertThat(ocean.wall("belt.managers-demo").toString()).doesNotContain("0.0.0.0/0");
     }
 
-private void moveOwner() throws IOException {
- belt(owner, 0, APPLY + "--admin-cidr 192.0.2.1");
- belt(owner, 0, "cluster update admin-cidr=");
- Files.writeString(folder.resolve(".belt/demo/address-ranges"), "@owner digitalocean detected 192.0.2.1/32\n");
- admin("ada");
-}
+    private void moveOwner() throws IOException {
+        belt(owner, 0, APPLY + "--admin-cidr 192.0.2.1");
+        belt(owner, 0, "cluster update admin-cidr=");
+        Files.writeString(
+                folder.resolve(".belt/demo/address-ranges"),
+                "@owner digitalocean detected 192.0.2.1/32\n");
+        admin("ada");
+    }
 
-@Test void aPreviousAddressThatStaysOpenIsReported() throws IOException {
- moveOwner();
- served.nodes().leader().stop();
- belt(owner, 10, "firewall apply -y");
- belt(owner, 0, APPLY);
- assertThat(owner.err).contains("192.0.2.1/32 stays open at digitalocean because no manager answers");
- assertThat(sshSources()).containsExactly("127.0.0.1", "192.0.2.1");
-}
+    @Test
+    void aPreviousAddressThatStaysOpenIsReported() throws IOException {
+        moveOwner();
+        served.nodes().leader().stop();
+        belt(owner, 10, "firewall apply -y");
+        belt(owner, 0, APPLY);
+        assertThat(owner.err)
+                .contains("192.0.2.1/32 stays open at digitalocean because no manager answers");
+        assertThat(sshSources()).containsExactly("127.0.0.1", "192.0.2.1");
+    }
 
-@Test void theOfferedFixAsksOnceAndClosesThePreviousAddress() throws IOException {
- moveOwner();
- InetAddress address = InetAddress.ofLiteral(MANAGER);
- try (var full = new ServerSocket(0, 1, address); var _ = new Socket(address, full.getLocalPort()); var _ = new Socket(address, full.getLocalPort())) {
-  owner.env.put(PORT, Integer.toString(full.getLocalPort()));
-  owner.terminals = new Terminals(true, false, true);
-  // The manager becomes reachable with the answer.
-  owner.in = new FilterInputStream(new ByteArrayInputStream(new byte[] {'y', '\n'})) {
-   
+    @Test
+    @SuppressWarnings("InputStreamSlowMultibyteRead") // answers are read byte by byte
+    void theOfferedFixAsksOnceAndClosesThePreviousAddress() throws IOException {
+        moveOwner();
+        writeClusterFile();
+        InetAddress address = InetAddress.ofLiteral(MANAGER);
+        try (var full = new ServerSocket(0, 1, address);
+                var _ = new Socket(address, full.getLocalPort());
+                var _ = new Socket(address, full.getLocalPort())) {
+            owner.env.put(PORT, Integer.toString(full.getLocalPort()));
+            owner.terminals = new Terminals(true, false, true);
+            // The manager becomes reachable with the answer.
+            owner.in =
+                    new ByteArrayInputStream(new byte[] {'y', '\n'}) {
 
-   @Override public int read() throws IOException { Thread.startVirtualThread(() -> forward(full)); return super.read(); }
-  };
-  belt(owner, 7, "create s-1vcpu-1gb node2 --bare --budget 1000");
- }
- assertThat(owner.err).containsOnlyOnce("[y/N]").contains("192.0.2.1/32 will be closed");
- assertThat(sshSources()).as(owner.err).containsExactly("127.0.0.1");
-}
+                        @Override
+                        public synchronized int read() {
+                            Thread.startVirtualThread(() -> forward(full));
+                            return super.read();
+                        }
+                    };
+            belt(owner, 7, "up");
+        }
+        assertThat(owner.err).containsOnlyOnce("[y/N]").contains("192.0.2.1/32 will be closed");
+        assertThat(sshSources()).as(owner.err).containsExactly("127.0.0.1");
+    }
 
-private void forward(ServerSocket listener) {
- try {
-  while (true) {
-   Socket client = listener.accept();
-   var manager = new Socket(listener.getInetAddress(), served.port());
-   Thread.startVirtualThread(() -> copy(client, manager));
-   Thread.startVirtualThread(() -> copy(manager, client));
-  }
- } catch (IOException _) {
-  // The test has closed the listener.
- }
-}
+    private void forward(ServerSocket listener) {
+        try {
+            while (true) {
+                Socket client = listener.accept();
+                var manager = new Socket(listener.getInetAddress(), served.port());
+                Thread.startVirtualThread(() -> copy(client, manager));
+                Thread.startVirtualThread(() -> copy(manager, client));
+            }
+        } catch (IOException _) {
+            // The test has closed the listener.
+        }
+    }
 
-private static void copy(Socket from, Socket to) {
- try (to) { from.getInputStream().transferTo(to.getOutputStream()); } catch (IOException _) {
-  // The other direction has ended.
- }
-}
+    private static void copy(Socket from, Socket to) {
+        try (to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException _) {
+            // The other direction has ended.
+        }
+    }
+
+    private void writeClusterFile() throws IOException {
+        Files.writeString(
+                folder.resolve("belt.yaml"),
+                "cluster: demo\nprovider: digitalocean\nmachines: [{name: node1, role: manager, size: s-1vcpu-1gb}]\n");
+    }
 }

@@ -1,7 +1,5 @@
 package belt.cli.command;
 
-import java.util.Collections;
-
 import belt.core.BeltException;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.Lockout;
@@ -11,6 +9,7 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +20,8 @@ import java.util.stream.Collectors;
 /// Checks beside a slow command whether a cloud's firewall has locked the operator out, and warns at once. The command continues,
 /// because it may need no machine. The watching thread only writes `lockout`.
 public final class LockoutWatch implements Connections.Kept {
-    private static final List<String> FIX = List.of("firewall", "apply"); private static final Duration DELAY = Duration.ofSeconds(2);
+    private static final List<String> FIX = List.of("firewall", "apply");
+    private static final Duration DELAY = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofSeconds(8);
     private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(8);
 
@@ -106,9 +106,9 @@ public final class LockoutWatch implements Connections.Kept {
     }
 
     /// The command that admits the operator, if there is a terminal on which it can show its plan and ask.
-///
-/// @param failed the words of the command that has failed; the fix never follows itself
-public Optional<List<String>> offerFix(List<String> failed) {
+    ///
+    /// @param failed the words of the command that has failed; the fix never follows itself
+    public Optional<List<String>> offerFix(List<String> failed) {
         return lockout.filter(found ->
                         found.selfService()
                                 && call.io().terminals().interactive()

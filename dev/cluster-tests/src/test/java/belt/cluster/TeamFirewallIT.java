@@ -96,8 +96,7 @@ class TeamFirewallIT extends SharedCluster {
                     return text
                 pty.spawn(["belt", "node", "ls"], agree)
                 """);
-        assertThat(ok("timeout 90 python3 agree.py"))
-                .containsOnlyOnce("[y/N]");
+        assertThat(ok("timeout 90 python3 agree.py")).containsOnlyOnce("[y/N]");
         ok("belt node ls");
     }
 

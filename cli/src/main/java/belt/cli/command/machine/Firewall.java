@@ -1,8 +1,5 @@
 package belt.cli.command.machine;
 
-import belt.operations.machines.firewall.OperatorRange;
-import java.util.stream.Collectors;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -19,6 +16,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.FirewallChange;
 import belt.operations.machines.firewall.Lockout;
+import belt.operations.machines.firewall.OperatorRange;
 import belt.operations.machines.firewall.RangeRequest;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -39,11 +37,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `belt firewall plan` and `belt firewall apply`.
 final class Firewall implements Command {
-    private static final String NONE = "none"; private static final String RETRY = "to close it, run belt firewall apply again with the same options";
+    private static final String NONE = "none";
+    private static final String RETRY =
+            "to close it, run belt firewall apply again with the same options";
 
     /// How long a provider may take to enforce a new rule.
     private static final Duration PROPAGATION = Duration.ofSeconds(30);
@@ -124,18 +125,35 @@ final class Firewall implements Command {
                 return Exit.DONE;
             }
             for (Part part : parts) {
- part.deferred().forEach(range -> call.out().say("%s will be closed at %s once a manager confirms that no other operator uses it".formatted(range, part.provider())));
-}
-confirm(call, parts, changes(parts));
-try {
- if (nodes.isEmpty() && ranges.isOwn(call)) { applyFromOutside(call, context, parts, lockouts); } else { applyLocked(call, context, parts); }
-} catch (BeltException | InterruptedException e) {
- for (Part part : parts) {
-  part.previous().forEach(range -> call.out().warn("%s may still be open at %s; %s".formatted(range, part.provider(), RETRY)));
- }
- throw e;
-}
-return Exit.DONE;
+                part.deferred()
+                        .forEach(range ->
+                                call.out()
+                                        .say(
+                                                "%s will be closed at %s once a manager confirms that no other operator uses it"
+                                                        .formatted(range, part.provider())));
+            }
+            confirm(call, parts, changes(parts));
+            try {
+                if (nodes.isEmpty() && ranges.isOwn(call)) {
+                    applyFromOutside(call, context, parts, lockouts);
+                } else {
+                    applyLocked(call, context, parts);
+                }
+            } catch (BeltException | InterruptedException e) {
+                for (Part part : parts) {
+                    part.previous()
+                            .forEach(range ->
+                                    call.out()
+                                            .warn(
+                                                    "%s may still be open at %s; %s"
+                                                            .formatted(
+                                                                    range,
+                                                                    part.provider(),
+                                                                    RETRY)));
+                }
+                throw e;
+            }
+            return Exit.DONE;
         } finally {
             targets.forEach(target -> target.provider().close());
         }
@@ -147,29 +165,46 @@ return Exit.DONE;
 
     /// The plan at one provider.
     ///
-/// @param previous the recorded ranges that the request replaces
-private record Part(Target target, ClusterFirewall firewall, ClusterFirewall.Plan plan, List<String> previous) {
-String provider() { return target.provider().type().name(); }
+    /// @param previous the recorded ranges that the request replaces
+    private record Part(
+            Target target,
+            ClusterFirewall firewall,
+            ClusterFirewall.Plan plan,
+            List<String> previous) {
+        String provider() {
+            return target.provider().type().name();
+        }
 
-/// The replaced ranges that the plan keeps, because no manager has answered.
-List<String> deferred() { return target.request().replaced(provider(), plan.admitted()); }
+        /// The replaced ranges that the plan keeps, because no manager has answered.
+        List<String> deferred() {
+            return target.request().replaced(provider(), plan.admitted());
+        }
 
-boolean defers(Row row) { return row.provider().equals(provider()) && row.removes() && deferred().contains(row.change().from()); }
+        boolean defers(Row row) {
+            return row.provider().equals(provider())
+                    && row.removes()
+                    && deferred().contains(row.change().from());
+        }
 
-/// A first firewall only adds rules, but closes everything else.
-boolean isFirst() { return plan.rules().changes().stream().noneMatch(change -> change.kind() == FirewallPlan.Kind.KEEP && change.rule().to() == FirewallRule.Members.ALL); }
-
+        /// A first firewall only adds rules, but closes everything else.
+        boolean isFirst() {
+            return plan.rules().changes().stream()
+                    .noneMatch(change ->
+                            change.kind() == FirewallPlan.Kind.KEEP
+                                    && change.rule().to() == FirewallRule.Members.ALL);
+        }
 
         Stream<Row> rows() {
-            return plan.rows().stream()
-                    .map(change -> new Row(provider(), change));
+            return plan.rows().stream().map(change -> new Row(provider(), change));
         }
     }
 
     private record Row(String provider, FirewallChange change) {
-        boolean removes() { return change.kind() == FirewallPlan.Kind.REMOVE; }
+        boolean removes() {
+            return change.kind() == FirewallPlan.Kind.REMOVE;
+        }
 
-String text() {
+        String text() {
             return "%s %s to %s from %s at %s"
                     .formatted(
                             change.kind().name().toLowerCase(Locale.ROOT),
@@ -188,8 +223,12 @@ String text() {
             ClusterFirewall firewall =
                     new MachinesWiring(context)
                             .firewall(target.provider(), target.request(), target.ports(), nodes);
-            List<String> previous = target.request().replaced(target.provider().type().name(), new MachinesWiring(context).operatorRanges().recorded());
-parts.add(new Part(target, firewall, firewall.plan(), previous));
+            List<String> previous =
+                    target.request()
+                            .replaced(
+                                    target.provider().type().name(),
+                                    new MachinesWiring(context).operatorRanges().recorded());
+            parts.add(new Part(target, firewall, firewall.plan(), previous));
         }
         return parts;
     }
@@ -202,22 +241,41 @@ parts.add(new Part(target, firewall, firewall.plan(), previous));
     }
 
     /// Asks one question. `lose-access` covers every change, because earlier versions required it for all of them.
-private static void confirm(Call call, List<Part> parts, List<Row> changes) {
- if (changes.isEmpty()) { return; }
- String question = "Set these rules for all machines of %s at %s?".formatted(call.cluster().name(), changes.stream().map(Row::provider).distinct().collect(Collectors.joining(", ")));
- boolean closes = changes.stream().anyMatch(Row::removes) || parts.stream().anyMatch(part -> part.isFirst() || !part.deferred().isEmpty());
- if (closes || call.prompt().accepts(Risk.LOSE_ACCESS)) { call.prompt().confirm(question, Risk.LOSE_ACCESS); }
- else if (changes.stream().anyMatch(row -> row.change().from().endsWith("/0"))) { call.prompt().confirm(question, Risk.EXPOSE); }
- else { call.prompt().confirmMidway(question); }
-}
+    private static void confirm(Call call, List<Part> parts, List<Row> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        String question =
+                "Set these rules for all machines of %s at %s?"
+                        .formatted(
+                                call.cluster().name(),
+                                changes.stream()
+                                        .map(Row::provider)
+                                        .distinct()
+                                        .collect(Collectors.joining(", ")));
+        boolean closes =
+                changes.stream().anyMatch(Row::removes)
+                        || parts.stream()
+                                .anyMatch(part -> part.isFirst() || !part.deferred().isEmpty());
+        if (closes || call.prompt().accepts(Risk.LOSE_ACCESS)) {
+            call.prompt().confirm(question, Risk.LOSE_ACCESS);
+        } else if (changes.stream().anyMatch(row -> row.change().from().endsWith("/0"))) {
+            call.prompt().confirm(question, Risk.EXPOSE);
+        } else {
+            call.prompt().confirmMidway(question);
+        }
+    }
 
-private static void warnOfPrevious(Call call, Part part) {
- for (OperatorRange range : part.plan().admitted()) {
-  String open = range.cidr() + " stays open at " + part.provider();
-  if (part.deferred().contains(range.cidr())) { call.out().warnOnce(open + " because no manager answers; " + RETRY); }
-  else if (part.previous().contains(range.cidr())) { call.out().warnOnce(open + " for " + range.operator()); }
- }
-}
+    private static void warnOfPrevious(Call call, Part part) {
+        for (OperatorRange range : part.plan().admitted()) {
+            String open = range.cidr() + " stays open at " + part.provider();
+            if (part.deferred().contains(range.cidr())) {
+                call.out().warnOnce(open + " because no manager answers; " + RETRY);
+            } else if (part.previous().contains(range.cidr())) {
+                call.out().warnOnce(open + " for " + range.operator());
+            }
+        }
+    }
 
     /// A folder that reaches no manager may be outdated. It first adds only its own ranges, which lets it take the lease.
     private void applyFromOutside(
@@ -264,7 +322,15 @@ private static void warnOfPrevious(Call call, Part part) {
                                     .filter(row -> !confirmed.contains(row.text()))
                                     .toList();
                     further.forEach(row -> call.out().say("also: " + row.text()));
-                    confirm(call, parts, further.stream().filter(row -> confirmed.isEmpty() || shown.stream().noneMatch(part -> part.defers(row))).toList());
+                    confirm(
+                            call,
+                            parts,
+                            further.stream()
+                                    .filter(row ->
+                                            confirmed.isEmpty()
+                                                    || shown.stream()
+                                                            .noneMatch(part -> part.defers(row)))
+                                    .toList());
                     for (Part part : parts) {
                         if (part.plan().isEmpty()) {
                             part.firewall().record(part.plan());
@@ -274,7 +340,8 @@ private static void warnOfPrevious(Call call, Part part) {
                         ranges.remember(call, context, part.target().provider().type());
                         new MachinesWiring(context)
                                 .operatorRanges()
-                                .warnOfUnassigned(part.plan().admitted()); warnOfPrevious(call, part);
+                                .warnOfUnassigned(part.plan().admitted());
+                        warnOfPrevious(call, part);
                     }
                     if (confirmed.isEmpty() && further.isEmpty()) {
                         call.out().say("nothing to do");

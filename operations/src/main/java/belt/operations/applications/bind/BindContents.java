@@ -1,8 +1,5 @@
 package belt.operations.applications.bind;
 
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-
 import belt.core.ShellWords;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
@@ -10,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides what a deployment ships for each source, and reads each source at most once.
 final class BindContents {
@@ -79,7 +78,14 @@ final class BindContents {
                 root -> {
                     String path = bind.relative(root);
                     BindImage image = read(bind, root, false);
-                    ProjectMount mount = findUnchanged(path, image).orElse(new ProjectMount(path, image.reference(), false, bind.project().toString()));
+                    ProjectMount mount =
+                            findUnchanged(path, image)
+                                    .orElse(
+                                            new ProjectMount(
+                                                    path,
+                                                    image.reference(),
+                                                    false,
+                                                    bind.project().toString()));
                     if (Files.notExists(root) && layout.below(root).isEmpty()) {
                         ServiceSpec live = state.services().get(bind.service());
                         if (live != null
@@ -96,7 +102,9 @@ final class BindContents {
                     }
                     sources.add(
                             new BindPlan.Source(
-                                    path, "files, shipped read-only to the nodes", upload(image, mount.image())));
+                                    path,
+                                    "files, shipped read-only to the nodes",
+                                    upload(image, mount.image())));
                     return mount;
                 });
     }
@@ -138,7 +146,9 @@ final class BindContents {
             return state.findDeployed(volume).orElse(new ProjectMount(volume, "", true));
         }
         BindImage image = read(bind, root, false);
-        Optional<ProjectMount> unchanged = findUnchanged(volume, image); String version = unchanged.map(ProjectMount::image).orElse(image.reference()); List<Path> data = declaredIn(root, BindKind.DATA);
+        Optional<ProjectMount> unchanged = findUnchanged(volume, image);
+        String version = unchanged.map(ProjectMount::image).orElse(image.reference());
+        List<Path> data = declaredIn(root, BindKind.DATA);
         List<Path> files = declaredIn(root, BindKind.FILES);
         sources.add(
                 new BindPlan.Source(
@@ -156,14 +166,15 @@ final class BindContents {
                                                                 .toList()))
                                 + (state.volumes().contains(volume)
                                         ? ""
-                                        : " (with :ro it needs no volume)"), upload(image, version)));
+                                        : " (with :ro it needs no volume)"),
+                        upload(image, version)));
         data.forEach(each ->
                 sources.add(
                         new BindPlan.Source(
                                 bind.relative(each),
                                 "data in volume " + volume + ", never overwritten",
                                 null)));
-        
+
         if (unchanged.isEmpty()) {
             findOtherOrigin(bind, volume)
                     .ifPresent(origin ->
@@ -172,21 +183,27 @@ final class BindContents {
                                             .formatted(path, origin, OTHER_PROJECT)));
         }
         return new ProjectMount(
-                volume, version, false,
+                volume,
+                version,
+                false,
                 unchanged.map(ProjectMount::origin).orElse(bind.project().toString()),
                 inVolume(root, data),
                 inVolume(root, files));
     }
 
     /// The deployed version that has these files, preferably with the same owners and modes.
-private Optional<ProjectMount> findUnchanged(String source, BindImage image) {
- return state.deployed(source).filter(image::matches).max(Comparator.comparing(each -> each.image().equals(image.reference())));
-}
+    private Optional<ProjectMount> findUnchanged(String source, BindImage image) {
+        return state.deployed(source)
+                .filter(image::matches)
+                .max(Comparator.comparing(each -> each.image().equals(image.reference())));
+    }
 
-/// Nothing is uploaded while the services keep the version of another checkout.
-private static @Nullable BindImage upload(BindImage image, String version) { return version.equals(image.reference()) ? image : null; }
+    /// Nothing is uploaded while the services keep the version of another checkout.
+    private static @Nullable BindImage upload(BindImage image, String version) {
+        return version.equals(image.reference()) ? image : null;
+    }
 
-/// The sources in a volume whose mounts declare this kind.
+    /// The sources in a volume whose mounts declare this kind.
     private List<Path> declaredIn(Path root, BindKind kind) {
         return binds.stream().collect(Collectors.groupingBy(Bind::source)).entrySet().stream()
                 .filter(each ->
@@ -236,9 +253,7 @@ private static @Nullable BindImage upload(BindImage image, String version) { ret
                                 + " is data, so local changes are not shipped. Set x-belt: {bind: data} on the mount to confirm this, or {bind: files} to ship them");
             } else if (bind.declared() == null
                     && Files.exists(root)
-                    && deployed.filter(
-                                    seed -> read(bind, root, true).matches(seed))
-                            .isEmpty()) {
+                    && deployed.filter(seed -> read(bind, root, true).matches(seed)).isEmpty()) {
                 notices.accept(
                         "%s is already in the cluster, so a local chown or chmod has no effect. To change its owner, run: %s. Set x-belt: {bind: data} on the mount to hide this notice"
                                 .formatted(path, chownCommand(bind, root)));

@@ -1,16 +1,13 @@
 package belt.operations.applications.bind;
 
-import java.util.StringJoiner;
-import java.security.MessageDigest;
-import belt.operations.applications.image.Checkout;
-import belt.model.ProjectMount;
-
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.Sha256;
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarOutput;
+import belt.model.ProjectMount;
 import belt.model.image.ClusterImage;
+import belt.operations.applications.image.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,13 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /// The files of a bind as a cluster image with one layer. Its digest depends on names, content, modes and owners, but not on times.
 /// Its tag begins with a second digest, which leaves out the owner and umask of the {@link Checkout}.
-public final class BindImage { private static final int PORTABLE_DIGITS = 10;
-
+public final class BindImage {
+    private static final int PORTABLE_DIGITS = 10;
 
     private final Bind bind;
     private final Path root;
@@ -50,7 +49,8 @@ public final class BindImage { private static final int PORTABLE_DIGITS = 10;
         image =
                 new ClusterImage(
                         "files/" + Sha256.ofText(stack + bind.relative(root)).substring(0, 12),
-                        portableDigest().substring(0, PORTABLE_DIGITS) + digest.substring(PORTABLE_DIGITS, ClusterImage.BUILD_TAG_DIGITS),
+                        portableDigest().substring(0, PORTABLE_DIGITS)
+                                + digest.substring(PORTABLE_DIGITS, ClusterImage.BUILD_TAG_DIGITS),
                         "sha256:" + digest);
     }
 
@@ -63,21 +63,33 @@ public final class BindImage { private static final int PORTABLE_DIGITS = 10;
     }
 
     /// Whether a deployed version has these files. In the directory that shipped it, any new owner or mode is deliberate.
-boolean matches(ProjectMount deployed) {
- boolean otherCheckout = !deployed.origin().equals(bind.project().toString());
- return ClusterImage.find(deployed.image()).filter(other -> other.repository().equals(image.repository()))
-  .filter(other -> other.digest().equals(image.digest()) || (otherCheckout && other.tag().regionMatches(0, image.tag(), 0, PORTABLE_DIGITS))).isPresent();
-}
+    boolean matches(ProjectMount deployed) {
+        boolean otherCheckout = !deployed.origin().equals(bind.project().toString());
+        return ClusterImage.find(deployed.image())
+                .filter(other -> other.repository().equals(image.repository()))
+                .filter(other ->
+                        other.digest().equals(image.digest())
+                                || (otherCheckout
+                                        && other.tag()
+                                                .regionMatches(0, image.tag(), 0, PORTABLE_DIGITS)))
+                .isPresent();
+    }
 
-private String portableDigest() {
- Checkout checkout = Checkout.of(bind.project());
- var text = new StringJoiner("\0").add(layer.contentDigest());
- tree.entries().forEach((path, entry) -> text.add(entry.name()).add(entry.type() + " " + entry.sizeBytes()).add(entry.linkTarget())
-   .add((tree.isMountPoint(path) ? Checkout.STANDARD : checkout).describe(entry)));
- return Sha256.ofText(text.toString());
-}
+    private String portableDigest() {
+        Checkout checkout = Checkout.of(bind.project());
+        var text = new StringJoiner("\0").add(layer.contentDigest());
+        tree.entries()
+                .forEach((path, entry) ->
+                        text.add(entry.name())
+                                .add(entry.type() + " " + entry.sizeBytes())
+                                .add(entry.linkTarget())
+                                .add(
+                                        (tree.isMountPoint(path) ? Checkout.STANDARD : checkout)
+                                                .describe(entry)));
+        return Sha256.ofText(text.toString());
+    }
 
-/// Writes the image in the format of `docker save`.
+    /// Writes the image in the format of `docker save`.
     ///
     /// @throws BeltException.InvalidInput if the files have changed since they were first read
     public void writeTo(OutputStream out) throws IOException {
@@ -115,7 +127,8 @@ private String portableDigest() {
                         count += length;
                     }
                 };
-        var tar = new TarOutput(measured); MessageDigest contents = Sha256.algorithm();
+        var tar = new TarOutput(measured);
+        MessageDigest contents = Sha256.algorithm();
         for (Map.Entry<Path, TarEntry> each : tree.entries().entrySet()) {
             try (InputStream content = open(each.getKey(), each.getValue().sizeBytes())) {
                 tar.copyWithOwner(each.getValue(), new DigestInputStream(content, contents));
@@ -123,7 +136,9 @@ private String portableDigest() {
         }
         tar.finish();
         return new Layer(
-                HexFormat.of().formatHex(measured.getMessageDigest().digest()), HexFormat.of().formatHex(contents.digest()), measured.count);
+                HexFormat.of().formatHex(measured.getMessageDigest().digest()),
+                HexFormat.of().formatHex(contents.digest()),
+                measured.count);
     }
 
     private InputStream open(Path file, long sizeBytes) {

@@ -1,7 +1,5 @@
 package belt.operations.applications.bind;
 
-import java.util.HashSet;
-
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.tar.TarEntry;
@@ -13,6 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +29,8 @@ final class SourceTree {
     private final boolean data;
     private final Map<Path, TarEntry> entries = new TreeMap<>();
     private final List<String> omitted = new ArrayList<>();
-    private final Set<Path> mountPoints = new HashSet<>(); private long sizeBytes;
+    private final Set<Path> mountPoints = new HashSet<>();
+    private long sizeBytes;
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
@@ -54,9 +54,11 @@ final class SourceTree {
     }
 
     /// Whether an entry was added for a mount, and has no local owner or mode.
-boolean isMountPoint(Path path) { return mountPoints.contains(path); }
+    boolean isMountPoint(Path path) {
+        return mountPoints.contains(path);
+    }
 
-List<String> omitted() {
+    List<String> omitted() {
         return omitted;
     }
 
@@ -163,7 +165,11 @@ List<String> omitted() {
 
     private void addMountPoint(Path path) {
         for (Path each = path; each != null && each.startsWith(root); each = each.getParent()) {
-            if (entries.containsKey(each)) { continue; } mountPoints.add(each); entries.put(
+            if (entries.containsKey(each)) {
+                continue;
+            }
+            mountPoints.add(each);
+            entries.put(
                     each,
                     new TarEntry(
                             name(each),

@@ -1,7 +1,5 @@
 package belt.operations.applications.compose;
 
-import belt.operations.applications.image.Checkout;
-
 import belt.client.JsonObject;
 import belt.model.FileKind;
 import belt.model.FileSpec;
@@ -9,6 +7,7 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.BuildSource;
+import belt.operations.applications.image.Checkout;
 import belt.operations.applications.image.DigestCache;
 import belt.operations.applications.image.ProjectBuilds;
 import belt.operations.applications.image.ServiceBuild;
@@ -52,7 +51,10 @@ public final class ProjectConverter {
                         environment.xdg("XDG_CACHE_HOME", ".cache").resolve("digests"),
                         environment.clock());
         this.sources =
-                compose.tool() == Tool.COMPOSE ? new ProjectBuilds(stack, compose.builds(), cache, Checkout.of(compose.directory())) : new ProjectBuilds(stack, compose.builds(), null, Checkout.STANDARD);
+                compose.tool() == Tool.COMPOSE
+                        ? new ProjectBuilds(
+                                stack, compose.builds(), cache, Checkout.of(compose.directory()))
+                        : new ProjectBuilds(stack, compose.builds(), null, Checkout.STANDARD);
     }
 
     /// Reads secrets, configs and build contexts.

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// The builds of a compose project and the references between them. As in Compose, a built image is known to the other services by its
 /// service's `image`, by its `tags`, and as `PROJECT-SERVICE`.
 public final class ProjectBuilds {
-    private final String project; private final Checkout checkout;
+    private final String project;
+    private final Checkout checkout;
     private final @Nullable DigestCache cache;
     private final Map<String, BuildDefinition> definitions;
     private final Set<Path> secrets = new HashSet<>();
@@ -35,7 +36,12 @@ public final class ProjectBuilds {
     /// @param definitions by the services' names in the file
     /// @param cache changes the tags of images with large files, so stacks, which earlier versions may have built, have none
     /// @param checkout the standard one for stacks, for the same reason
-public ProjectBuilds(String project, Map<String, BuildDefinition> definitions, @Nullable DigestCache cache, Checkout checkout) { this.checkout = checkout;
+    public ProjectBuilds(
+            String project,
+            Map<String, BuildDefinition> definitions,
+            @Nullable DigestCache cache,
+            Checkout checkout) {
+        this.checkout = checkout;
         this.cache = cache;
         this.project = project;
         this.definitions = new TreeMap<>(definitions);

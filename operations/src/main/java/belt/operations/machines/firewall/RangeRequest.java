@@ -30,9 +30,13 @@ public record RangeRequest(
         return range.operator().equals(operator) && (range.apiOnly() ? api : admin).isPresent();
     }
 
-/// The addresses among these that the operator gives up with this request.
-public List<String> replaced(String provider, List<OperatorRange> known) {
- return known.stream().filter(range -> range.provider().equals(provider) && replaces(range))
-  .filter(range -> ranges(provider).stream().noneMatch(range::opensSame)).map(OperatorRange::cidr).distinct().toList();
-}
+    /// The addresses among these that the operator gives up with this request.
+    public List<String> replaced(String provider, List<OperatorRange> known) {
+        return known.stream()
+                .filter(range -> range.provider().equals(provider) && replaces(range))
+                .filter(range -> ranges(provider).stream().noneMatch(range::opensSame))
+                .map(OperatorRange::cidr)
+                .distinct()
+                .toList();
+    }
 }

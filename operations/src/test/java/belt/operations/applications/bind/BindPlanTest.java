@@ -1,9 +1,5 @@
 package belt.operations.applications.bind;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,9 +28,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BindPlanTest {
     @TempDir private Path temporary;
@@ -132,7 +131,8 @@ class BindPlanTest {
     @Test
     void versionsDependOnContentAndModesButNotOnTheCheckout() throws IOException {
         write("html/a", "1");
-        BindPlan first = plan("./html:/www:ro"); state = new BindState(first.services(), Set.of(), Set.of(), Set.of());
+        BindPlan first = plan("./html:/www:ro");
+        state = new BindState(first.services(), Set.of(), Set.of(), Set.of());
         project = Files.move(project, temporary.resolve("other"));
         Path file = Files.setLastModifiedTime(project.resolve("html/a"), FileTime.fromMillis(0));
         assertThat(plan("./html:/www:ro").services()).isEqualTo(first.services());
@@ -274,34 +274,44 @@ class BindPlanTest {
                 .anyMatch(text -> text.startsWith("./v/conf is not shipped"));
     }
 
-/// Only root can give the files another owner.
-private void checkOut(String directory, int owner, int umask) throws IOException {
- project = temporary.resolve(directory);
- for (String file : List.of("compose.yaml", "init.sql", "html/index", "html/uploads/.gitkeep")) { write(file, "x"); }
- try (Stream<Path> paths = Files.walk(project)) {
-  for (Path path : paths.toList()) {
-   Files.setAttribute(path, "unix:mode", (Files.isDirectory(path) ? 0777 : 0666) & ~umask);
-   if (Files.getAttribute(temporary, "unix:uid").equals(0)) { Files.setAttribute(path, "unix:uid", owner); Files.setAttribute(path, "unix:gid", owner); }
-  }
- }
-}
+    /// Only root can give the files another owner.
+    private void checkOut(String directory, int owner, int umask) throws IOException {
+        project = temporary.resolve(directory);
+        for (String file :
+                List.of("compose.yaml", "init.sql", "html/index", "html/uploads/.gitkeep")) {
+            write(file, "x");
+        }
+        try (Stream<Path> paths = Files.walk(project)) {
+            for (Path path : paths.toList()) {
+                Files.setAttribute(
+                        path, "unix:mode", (Files.isDirectory(path) ? 0777 : 0666) & ~umask);
+                if (Files.getAttribute(temporary, "unix:uid").equals(0)) {
+                    Files.setAttribute(path, "unix:uid", owner);
+                    Files.setAttribute(path, "unix:gid", owner);
+                }
+            }
+        }
+    }
 
-@ParameterizedTest @ValueSource(ints = {0, 002, 027, 077})
-void anotherCheckoutChangesOnlyWhatWasChangedDeliberately(int umask) throws IOException {
- String[] mounts = {"./init.sql:/init.sql", "./html:/www:ro, ./html/uploads:/uploads"};
- checkOut("shop", 0, 022);
- Map<String, ServiceSpec> deployed = plan(mounts).services();
- state = new BindState(deployed, Set.of(), Set.of(), Set.of());
- checkOut("ci", 1001, umask);
- assertThat(plan(mounts).services()).isEqualTo(deployed);
- assertThat(plan(mounts).sources()).allMatch(source -> source.content() == null);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 002, 027, 077})
+    void anotherCheckoutChangesOnlyWhatWasChangedDeliberately(int umask) throws IOException {
+        String[] mounts = {"./init.sql:/init.sql", "./html:/www:ro, ./html/uploads:/uploads"};
+        checkOut("shop", 0, 022);
+        Map<String, ServiceSpec> deployed = plan(mounts).services();
+        state = new BindState(deployed, Set.of(), Set.of(), Set.of());
+        checkOut("ci", 1001, umask);
+        assertThat(plan(mounts).services()).isEqualTo(deployed);
+        assertThat(plan(mounts).sources()).allMatch(source -> source.content() == null);
 
- write("html/index", "y");
- assertThat(plan(mounts).services()).isNotEqualTo(deployed).containsEntry("shop_s0", deployed.get("shop_s0"));
- Files.setAttribute(project.resolve("init.sql"), "unix:mode", 0444);
- assertThat(entries(plan(mounts))).extracting(TarEntry::mode).containsExactly(0444);
+        write("html/index", "y");
+        assertThat(plan(mounts).services())
+                .isNotEqualTo(deployed)
+                .containsEntry("shop_s0", deployed.get("shop_s0"));
+        Files.setAttribute(project.resolve("init.sql"), "unix:mode", 0444);
+        assertThat(entries(plan(mounts))).extracting(TarEntry::mode).containsExactly(0444);
 
- checkOut("shop", 0, umask);
- assertThat(plan(mounts).services().values()).doesNotContainAnyElementsOf(deployed.values());
-}
+        checkOut("shop", 0, umask);
+        assertThat(plan(mounts).services().values()).doesNotContainAnyElementsOf(deployed.values());
+    }
 }

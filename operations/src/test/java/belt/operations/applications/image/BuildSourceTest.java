@@ -1,7 +1,5 @@
 package belt.operations.applications.image;
 
-import java.util.HashSet;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,8 @@ class BuildSourceTest {
                                 folder,
                                 SilentEnvironment.of(folder, Map.of(), ""))
                         .builds(),
-                null, Checkout.of(folder));
+                null,
+                Checkout.of(folder));
     }
 
     /// @param keys of `build`, besides the context
@@ -222,15 +222,19 @@ class BuildSourceTest {
                 .hasMessageEndingWith("depend on each other: web -> base -> web");
     }
 
-@Test void aPermissiveUmaskKeepsTheNameButAChmodChangesIt() throws IOException {
- Path main = write("app/main", "1");
- var names = new HashSet<ClusterImage>();
- for (int mode : List.of(0644, 0664, 0666)) {
-  for (Path file : List.of(main, folder.resolve("app/Dockerfile"), write("compose.yaml", ""))) { Files.setAttribute(file, "unix:mode", mode); }
-  names.add(source("").image());
- }
- assertThat(names).hasSize(1);
- Files.setAttribute(main, "unix:mode", 0644);
- assertThat(source("").image()).isNotIn(names);
-}
+    @Test
+    void aPermissiveUmaskKeepsTheNameButAChmodChangesIt() throws IOException {
+        Path main = write("app/main", "1");
+        var names = new HashSet<ClusterImage>();
+        for (int mode : List.of(0644, 0664, 0666)) {
+            for (Path file :
+                    List.of(main, folder.resolve("app/Dockerfile"), write("compose.yaml", ""))) {
+                Files.setAttribute(file, "unix:mode", mode);
+            }
+            names.add(source("").image());
+        }
+        assertThat(names).hasSize(1);
+        Files.setAttribute(main, "unix:mode", 0644);
+        assertThat(source("").image()).isNotIn(names);
+    }
 }
