@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClaimSummary;
 import belt.core.ClaimLabel;
-import belt.core.tar.TarOutput;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.model.ServiceSpec;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,25 +38,6 @@ class ComposeDataTest {
         world.close();
     }
 
-    private void push(String name, String volumes) throws IOException {
-        try (OutputStream out = Files.newOutputStream(folder.resolve("image.tar"))) {
-            var tar = new TarOutput(out);
-            tar.file(
-                    "config.json",
-                    """
-                    {"architecture": "amd64", "config": {"Volumes": %s}, "rootfs": {"diff_ids": []}}
-                    """
-                            .formatted(volumes)
-                            .getBytes(StandardCharsets.UTF_8));
-            tar.file(
-                    "manifest.json",
-                    "[{\"Config\":\"config.json\",\"Layers\":[]}]"
-                            .getBytes(StandardCharsets.UTF_8));
-            tar.finish();
-        }
-        world.run().belt(0, "image", "push", "--archive", "image.tar", name);
-    }
-
     private String up(int exit, String services) throws IOException {
         Files.writeString(
                 folder.resolve("compose.yaml"), "name: shop\nservices:\n" + services.indent(2));
@@ -77,9 +55,9 @@ class ComposeDataTest {
 
     @Test
     void imageVolumesAreClaimedFromTheFirstTaskOn() throws IOException {
-        push("db:1", "{\"/data/\": {}, \"/run\": {}}");
-        push("db:2", "{\"/data\": {}}");
-        push("db:3", "null");
+        world.push(folder, "db:1", "{\"/data/\": {}, \"/run\": {}}");
+        world.push(folder, "db:2", "{\"/data\": {}}");
+        world.push(folder, "db:3", "null");
         up(0, "db: {image: 'belt.internal/db:1', tmpfs: [/run]}");
         assertThat(world.run().err).contains("the image's volume /data keeps");
         List<String> volumes = cluster.tasks().all().getFirst().spec().claims(1);
@@ -121,7 +99,7 @@ class ComposeDataTest {
 
     @Test
     void aRollbackRestartsAServiceWhoseFilesAJobHasReplaced() throws IOException {
-        push("app:1", "null");
+        world.push(folder, "app:1", "null");
         Path code =
                 Files.writeString(
                         Files.createDirectory(folder.resolve("app")).resolve("main.py"), "1");
@@ -144,7 +122,7 @@ class ComposeDataTest {
 
     @Test
     void replicasCannotShareAnImageVolumeInAStackWithoutDefaultClaims() throws IOException {
-        push("db:1", "{\"/data\": {}}");
+        world.push(folder, "db:1", "{\"/data\": {}}");
         up(0, "db: {image: 'belt.internal/db:1'}");
         cluster.api()
                 .services()

@@ -146,6 +146,7 @@ class TeamAccessTest {
         String credential = owner.out.strip();
         assertThat(credential).matches("[A-Za-z0-9+/.]{8,2000}");
         assertThat(folder.resolve(".belt/demo/operators")).doesNotExist();
+
         belt(owner, 5, APPLY + "--operator cj --api-cidr 0.0.0.0/0");
         belt(owner, 0, APPLY);
         String open = "firewall apply -y --operator ci --api-cidr ";
@@ -162,6 +163,8 @@ class TeamAccessTest {
                 .asString()
                 .startsWith("tcp 2376 ");
         assertThat(ocean.wall("belt-demo").toString()).doesNotContain("0.0.0.0/0");
+        assertThat(ocean.wall("belt-demo"))
+                .anyMatch(rule -> rule.matches("tcp 2376 .*belt:cluster:demo.*"));
 
         var ci = new BeltRun(checkout);
         ci.env.put(PORT, Integer.toString(served.port()));
@@ -192,6 +195,8 @@ class TeamAccessTest {
         ci.clock = InstantSource.offset(InstantSource.system(), Duration.ofDays(300));
         belt(ci, 0, "service ls");
         belt(owner, 0, "operator revoke ci");
+        assertThat(ocean.wall("belt-demo"))
+                .noneMatch(rule -> rule.matches("tcp 2376 .*belt:cluster:demo.*"));
         belt(ci, 4, "service ls");
         assertThat(ocean.wall("belt.managers-demo").toString()).doesNotContain("0.0.0.0/0");
     }

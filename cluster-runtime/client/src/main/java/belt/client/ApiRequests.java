@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.client.link.Connection;
+import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
@@ -125,8 +126,17 @@ final class ApiRequests {
     }
 
     TcpTunnel upgrade(String path) {
+        return upgrade(path, NOTHING);
+    }
+
+    TcpTunnel upgrade(String path, byte[] body) {
         policy.requireAllowed("POST", path, place());
-        return wire.upgrade(path);
+        return wire.upgrade(path, body);
+    }
+
+    /// Changes nothing by itself: the client that uses the link checks its own requests.
+    Link relay(String node, String host) throws IOException {
+        return wire.relay("/belt/v1/relay/" + word(node), host);
     }
 
     void upload(String path, Upload body, String headers, Consumer<String> lines) {

@@ -1,9 +1,11 @@
 package belt.client;
 
+import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.model.Deployment;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -113,6 +115,17 @@ public final class ClusterClient implements AutoCloseable {
                 reply.header("swarm"),
                 reply.header("belt-leader").equals("none"),
                 reply.header("belt-version"));
+    }
+
+    /// A connection through this manager to the API of another node, for a {@link Route}.
+    ///
+    /// @param host the address that the node's certificate must contain
+    public Link relayTo(String nodeId, String host) throws IOException {
+        return api.relay(nodeId, host);
+    }
+
+    public ProcessClient processes() {
+        return new ProcessClient(api);
     }
 
     public SystemClient system() {

@@ -28,30 +28,7 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
         try {
             plain.setTcpNoDelay(true);
             plain.connect(address, millis);
-            plain.setSoTimeout(millis);
-            var socket =
-                    (SSLSocket)
-                            credentials
-                                    .context()
-                                    .getSocketFactory()
-                                    .createSocket(
-                                            plain,
-                                            address.getHostString(),
-                                            address.getPort(),
-                                            true);
-            var parameters = socket.getSSLParameters();
-            parameters.setProtocols(new String[] {"TLSv1.3"});
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            var link =
-                    new TlsLink(plain, socket, socket.getInputStream(), socket.getOutputStream());
-            patience.await(
-                    link,
-                    () -> {
-                        socket.startHandshake();
-                        return 0;
-                    });
-            return link;
+            return handshake(credentials, plain, plain, address, patience);
         } catch (IOException | RuntimeException e) {
             boolean connected = plain.isConnected();
             plain.close();
@@ -60,6 +37,47 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
             }
             throw e;
         }
+    }
+
+    /// Starts a second TLS session inside this one, with the node to which it is relayed.
+    ///
+    /// @param host the address that the node's certificate must contain
+    TlsLink nest(Credentials credentials, String host, Patience patience) throws IOException {
+        return handshake(
+                credentials,
+                plain,
+                socket,
+                InetSocketAddress.createUnresolved(host, plain.getPort()),
+                patience);
+    }
+
+    private static TlsLink handshake(
+            Credentials credentials,
+            Socket plain,
+            Socket carrier,
+            InetSocketAddress address,
+            Patience patience)
+            throws IOException {
+        plain.setSoTimeout(Math.toIntExact(patience.connect().toMillis()));
+        var socket =
+                (SSLSocket)
+                        credentials
+                                .context()
+                                .getSocketFactory()
+                                .createSocket(
+                                        carrier, address.getHostString(), address.getPort(), true);
+        var parameters = socket.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        var link = new TlsLink(plain, socket, socket.getInputStream(), socket.getOutputStream());
+        patience.await(
+                link,
+                () -> {
+                    socket.startHandshake();
+                    return 0;
+                });
+        return link;
     }
 
     @Override

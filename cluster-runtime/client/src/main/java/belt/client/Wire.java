@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.client.link.Connection;
+import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.client.link.TcpTunnel;
@@ -209,7 +210,7 @@ final class Wire implements AutoCloseable {
     }
 
     /// Sends a request that turns its connection into a byte stream.
-    TcpTunnel upgrade(String path) {
+    TcpTunnel upgrade(String path, byte[] body) {
         Connection connection = connect(usual);
         try {
             Connection.Answer answer =
@@ -217,7 +218,7 @@ final class Wire implements AutoCloseable {
                             "POST",
                             path,
                             place(),
-                            new byte[0],
+                            body,
                             usual,
                             "Connection: Upgrade\r\nUpgrade: tcp\r\n");
             if (answer.status() == 101) {
@@ -229,6 +230,20 @@ final class Wire implements AutoCloseable {
         } catch (IOException e) {
             connection.close();
             throw lost(e);
+        }
+    }
+
+    /// Opens a TLS session with another node inside an upgraded connection.
+    Link relay(String path, String host) throws IOException {
+        TcpTunnel tunnel = upgrade(path, new byte[0]);
+        try {
+            if (tunnel.link() instanceof TlsLink outer) {
+                return outer.nest(credentials, host, usual);
+            }
+            throw new IOException("a relay needs a TLS connection to the manager");
+        } catch (IOException | RuntimeException e) {
+            tunnel.close();
+            throw e;
         }
     }
 

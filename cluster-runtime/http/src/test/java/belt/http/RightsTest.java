@@ -185,11 +185,11 @@ class RightsTest {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 // networks, tasks, images and claims belong to deployments; resources are checked
-                // by kind
+                // by kind, and relayed requests by the node that receives them
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|claims|resources)).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|claims|resources|relay)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())

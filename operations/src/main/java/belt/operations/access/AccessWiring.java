@@ -98,7 +98,8 @@ public final class AccessWiring {
         var targets =
                 new Apis.Targets(
                         context.selection().nodes(),
-                        context.environment().variable(GroupLabels.OWN_NODE));
+                        context.environment().variable(GroupLabels.OWN_NODE),
+                        context.environment().findCredential().isPresent());
         return new Apis(
                 context.cluster(),
                 clients,

@@ -80,6 +80,12 @@ public final class ClusterRules {
         return toManagers(API, new Source.Range(range), "the Docker API");
     }
 
+    /// Lets managers relay the clients of {@link #managerApi} to workers. The source is all members, so that the security groups of
+    /// members and managers do not refer to each other.
+    public static FirewallRule relayedApi() {
+        return toAll(Protocol.TCP, API, new Source.Cluster(Members.ALL), "relays to workers");
+    }
+
     /// The rules that open ports to everybody.
     ///
     /// @param why who wants them

@@ -6,13 +6,13 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.swarm.TaskConsole;
 import belt.client.ClusterClient;
+import belt.client.ProcessClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.model.TaskState;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.workspace.state.StateProblem;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -63,18 +63,14 @@ final class ComposeExec implements Command {
                                                         + key
                                                         + " is not running")
                                         .withRemedy("belt compose ps --all"));
-        var words = new ArrayList<>(List.of("exec"));
-        if (call.has(process.detach)) {
-            words.add("-d");
-        }
-        if (process.readsInput(call)) {
-            words.add(process.hasTerminal(call) ? "-it" : "-i");
-        }
-        process.environment(call).forEach(each -> words.addAll(List.of("-e", each)));
-        call.find(process.user).ifPresent(each -> words.addAll(List.of("-u", each)));
-        call.find(process.workdir).ifPresent(each -> words.addAll(List.of("-w", each)));
-        words.add(task.containerId());
-        words.addAll(ProcessOptions.command(call));
-        return TaskConsole.run(call, task, words, process.hasTerminal(call));
+        var request =
+                new ProcessClient.ExecRequest(
+                        ProcessOptions.command(call),
+                        process.environment(call),
+                        call.find(process.user).orElse(""),
+                        call.find(process.workdir).orElse(""),
+                        process.readsInput(call),
+                        call.has(process.detach));
+        return TaskConsole.exec(call, task, request, process.hasTerminal(call));
     }
 }

@@ -128,11 +128,8 @@ final class ComposeRun implements Command {
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
             BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
-            return TaskConsole.run(
-                    call,
-                    task,
-                    List.of("start", process.readsInput(call) ? "-ai" : "-a", task.containerId()),
-                    process.hasTerminal(call));
+            return TaskConsole.start(
+                    call, task, process.readsInput(call), process.hasTerminal(call));
         } finally {
             if (call.has(remove) || call.interrupts().requested()) {
                 ServiceClient services = call.apis().manager().client().services();

@@ -3,8 +3,8 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.swarm.TaskConsole;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The options that `compose exec` and `compose run` share.
 final class ProcessOptions {
@@ -34,19 +34,13 @@ final class ProcessOptions {
     boolean hasTerminal(Call call) {
         return readsInput(call)
                 && !call.has(noTty)
+                && !TaskConsole.usesApi(call)
                 && call.io().terminals().in()
                 && call.io().terminals().out();
     }
 
-    /// `KEY=VALUE` pairs. A key without a value takes the operator's, if there is one.
     List<String> environment(Call call) {
-        return call.get(env).stream()
-                .flatMap(each ->
-                        each.contains("=")
-                                ? Stream.of(each)
-                                : Stream.ofNullable(call.io().env().get(each))
-                                        .map(value -> each + "=" + value))
-                .toList();
+        return TaskConsole.environment(call, call.get(env));
     }
 
     /// The arguments after the service.

@@ -9,6 +9,7 @@ import belt.cli.command.remote.MachineExec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.ProcessClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -117,7 +118,7 @@ final class Exec implements Command {
                             client.services().list().stream().map(ServiceSummary::name).toList());
                 }
             } catch (BeltException.Unreachable e) {
-                if (machine.isEmpty()) {
+                if (machine.isEmpty() || TaskConsole.usesApi(call)) {
                     throw e;
                 }
                 // commands on machines need no cluster, least of all one that works
@@ -167,9 +168,21 @@ final class Exec implements Command {
     private int inContainer(
             Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
             throws InterruptedException {
-        Machine machine = machine(cluster, client, client.nodes().require(task.nodeId()));
         String container = task.containerId();
-        if (container.isEmpty() || task.image().isEmpty()) {
+        boolean plainProcess = container.isEmpty() || task.image().isEmpty();
+        if (!plainProcess && TaskConsole.usesApi(call)) {
+            var request =
+                    new ProcessClient.ExecRequest(
+                            command(call),
+                            TaskConsole.environment(call, call.get(env)),
+                            call.find(user).orElse(""),
+                            call.find(workdir).orElse(""),
+                            true,
+                            false);
+            return TaskConsole.exec(call, task, request, false);
+        }
+        Machine machine = machine(cluster, client, client.nodes().require(task.nodeId()));
+        if (plainProcess) {
             throw new BeltException.Refused(
                             SwarmProblem.NO_CONTAINER,
                             call.argument(0)

@@ -18,6 +18,15 @@ public final class TcpTunnel implements AutoCloseable {
         this.link = link;
     }
 
+    public InputStream input() {
+        return input;
+    }
+
+    /// The connection itself. Its input lacks what {@link #input} has buffered.
+    public Link link() {
+        return link;
+    }
+
     /// Copies in both directions until both have ended, and passes on a half-close. A slow receiver blocks its sender.
     public void relay(Socket local) throws IOException, InterruptedException {
         Thread upload = Thread.ofVirtual().name("tunnel upload").start(() -> upload(local));

@@ -35,6 +35,7 @@ import belt.http.swarm.network.NetworksApi;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.NodeRelayApi;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.swarm.service.ClaimsApi;
 import belt.http.swarm.service.FilesApi;
@@ -100,6 +101,7 @@ public final class SwarmRoutes {
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
+        new NodeRelayApi(gate).addTo(router);
         new RouteProbeApi(local).addTo(router);
         new LogsApi(gate, logs, clock).addTo(router);
         new InfoApi(local, engine, own).addTo(router);

@@ -3,6 +3,7 @@ package belt.operations.access.api;
 import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
+import belt.client.NodeSummary;
 import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.Route;
@@ -19,6 +20,7 @@ import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
@@ -27,6 +29,7 @@ public final class ApiClients {
     private static final int KNOCK_MILLIS = 1000;
 
     private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
+    private final Map<String, ClusterClient> relayed = new ConcurrentHashMap<>();
     private final OperatorCertificate certificate;
     private final BlockedWorkers blocked;
     private final ApiRoutes routes;
@@ -85,11 +88,28 @@ public final class ApiClients {
                                 place.port(),
                                 route,
                                 patience(machine, () -> true),
-                                new ChangePolicy(
-                                        access.writes(),
-                                        "belt "
-                                                + String.join(
-                                                        " ", SecretWords.forOthers(command)))));
+                                policy()));
+    }
+
+    /// A client that reaches a worker through a manager. The inventory need not have its machine.
+    ClusterClient relayed(Apis apis, NodeSummary node, Optional<Machine> machine) {
+        String host = machine.map(Apis::address).orElse(node.status().address());
+        Optional<Route> fallback = machine.map(known -> direct -> open(known, direct));
+        return relayed.computeIfAbsent(
+                node.id(),
+                _ ->
+                        ClusterClient.of(
+                                certificate.credentials(),
+                                host,
+                                port(),
+                                new ManagerRelay(apis, node, host, fallback),
+                                waits.of(node.hostname(), needsEach, () -> true),
+                                policy()));
+    }
+
+    private ChangePolicy policy() {
+        return new ChangePolicy(
+                access.writes(), "belt " + String.join(" ", SecretWords.forOthers(command)));
     }
 
     /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
@@ -182,6 +202,7 @@ public final class ApiClients {
 
     void close() {
         clients.values().forEach(ClusterClient::close);
+        relayed.values().forEach(ClusterClient::close);
         routes.close();
     }
 }

@@ -56,7 +56,9 @@ public final class Apis implements Connections.Kept {
     ///
     /// @param selectors given with `--host`; empty for any node
     /// @param ownAddress the address of the node that belt itself runs on
-    public record Targets(List<String> selectors, Optional<String> ownAddress) {}
+    /// @param managersOnly whether the firewall is expected to block the workers, as for a pipeline
+    public record Targets(
+            List<String> selectors, Optional<String> ownAddress, boolean managersOnly) {}
 
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
@@ -118,6 +120,18 @@ public final class Apis implements Connections.Kept {
     /// that joined by itself is. Requests to a stopped machine say that it is.
     public ClusterClient of(Machine machine) {
         return clients.client(machine, clients.hasSocket(machine));
+    }
+
+    /// A node's API, for its containers and volumes. A pipeline reaches workers through a manager.
+    public ClusterClient ofNode(NodeSummary node) throws InterruptedException {
+        return ofNode(node, machineNodes(manager().client(), List.of(node.hostname())));
+    }
+
+    /// The same, with machines that have been looked up already.
+    public ClusterClient ofNode(NodeSummary node, MachineNodes machines) {
+        return targets.managersOnly() && !node.manager()
+                ? clients.relayed(this, node, machines.findMachine(node))
+                : of(machines.requireMachine(node));
     }
 
     /// A read-only client for a machine's TLS port that uses other credentials. The caller closes it.

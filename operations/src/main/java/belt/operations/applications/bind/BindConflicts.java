@@ -3,6 +3,7 @@ package belt.operations.applications.bind;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
@@ -46,7 +47,16 @@ public final class BindConflicts {
         if (nodes.isEmpty()) {
             return;
         }
-        Map<String, NodeVolumes> reports = manager.volumes().survey(List.copyOf(nodes));
+        Map<String, NodeVolumes> reports;
+        try {
+            reports = manager.volumes().survey(List.copyOf(nodes));
+        } catch (BeltException.MissingCredentials e) {
+            // Older managers answer only admins. The deployment itself has succeeded.
+            out.warnOnce(
+                    "cannot check whether all files of the bind mounts were updated: "
+                            + e.getMessage());
+            return;
+        }
         if (!reports.keySet().containsAll(nodes)) {
             out.warnOnce(
                     "a node did not report whether it has updated all files of the bind mounts; deploy again to check");

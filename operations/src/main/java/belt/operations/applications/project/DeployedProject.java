@@ -150,7 +150,7 @@ public final class DeployedProject {
                                     new Fanout.Job<>(
                                             task.id(),
                                             () ->
-                                                    apis.of(machines.requireMachine(node))
+                                                    apis.ofNode(node, machines)
                                                             .tasks()
                                                             .findContainer(task))));
         }

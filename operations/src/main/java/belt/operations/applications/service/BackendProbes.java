@@ -38,9 +38,7 @@ final class BackendProbes {
         return new BackendProbes(task -> {
             try {
                 return Optional.of(
-                        apis.of(
-                                apis.requireMachine(
-                                        apis.manager().client().nodes().require(task.nodeId()))));
+                        apis.ofNode(apis.manager().client().nodes().require(task.nodeId())));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return Optional.empty();

@@ -117,7 +117,6 @@ public final class TaskDialer {
 
     private Target reach(TaskSummary task, Duration listenTimeout) throws InterruptedException {
         NodeSummary node = apis.manager().client().nodes().require(task.nodeId());
-        return new Target(
-                task.id(), apis.of(apis.requireMachine(node)), Deadline.in(listenTimeout));
+        return new Target(task.id(), apis.ofNode(node), Deadline.in(listenTimeout));
     }
 }

@@ -72,7 +72,7 @@ public record VolumeDeletion(Apis apis, Polling polling) {
     /// Waits for containers that are still stopping. The claim goes last, so that an interrupted deletion can be repeated.
     public void delete(Target target) throws InterruptedException {
         for (NodeSummary node : target.nodes()) {
-            VolumeClient volumes = apis.of(apis.requireMachine(node)).volumes();
+            VolumeClient volumes = apis.ofNode(node).volumes();
             polling.require(
                     "no container on " + node.hostname() + " uses volume " + target.volume(),
                     CoreProblem.DEADLINE,

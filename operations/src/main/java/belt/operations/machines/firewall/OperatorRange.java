@@ -50,7 +50,7 @@ public record OperatorRange(String operator, String provider, Kind kind, String 
 
     List<FirewallRule> rules(Collection<Integer> sshPorts) {
         return apiOnly()
-                ? List.of(ClusterRules.managerApi(cidr))
+                ? List.of(ClusterRules.managerApi(cidr), ClusterRules.relayedApi())
                 : ClusterRules.admin(cidr, sshPorts);
     }
 }

@@ -39,7 +39,11 @@ public final class ClaimsApi {
                         "GET",
                         "/belt/v1/node-volumes",
                         gate.onLeader(ClaimsApi::reports))
-                .on("GET", "/belt/v1/node-volumes/live", gate.onLeader(ClaimsApi::survey))
+                .on(
+                        Permission.DEPLOY,
+                        "GET",
+                        "/belt/v1/node-volumes/live",
+                        gate.onLeader(ClaimsApi::survey))
                 .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(ClaimsApi::putAll))
                 .on(Permission.DEPLOY, "PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
                 .on(

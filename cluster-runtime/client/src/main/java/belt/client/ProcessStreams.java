@@ -1,0 +1,72 @@
+package belt.client;
+
+import belt.client.link.Link;
+import belt.client.link.TcpTunnel;
+import belt.core.BeltException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/// The local streams of a process in a container.
+public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
+    private static final int BUFFER_BYTES = 32 << 10;
+    private static final int STDOUT = 1;
+
+    /// Copies until the process's output ends. Other threads do the I/O, so that the caller can be interrupted.
+    ///
+    /// @return false if the local output was closed first
+    boolean copy(TcpTunnel tunnel, boolean input, String place) throws InterruptedException {
+        var download = new FutureTask<>(() -> download(new DataInputStream(tunnel.input())));
+        Thread.ofVirtual().name("process output").start(download);
+        Thread upload =
+                Thread.ofVirtual()
+                        .name("process input")
+                        .start(() ->
+                                upload(input ? in : InputStream.nullInputStream(), tunnel.link()));
+        try {
+            return download.get();
+        } catch (ExecutionException e) {
+            throw new BeltException.Unreachable(
+                    ClientProblem.CONNECTION_LOST,
+                    place + ": the connection broke before the end of the command's output",
+                    e);
+        } finally {
+            upload.interrupt();
+            download.cancel(true);
+        }
+    }
+
+    private static void upload(InputStream from, Link link) {
+        try {
+            try {
+                from.transferTo(link.output());
+            } finally {
+                link.shutdownOutput();
+            }
+        } catch (IOException _) {
+            // A process need not read all its input. The download reports a broken connection.
+        }
+    }
+
+    /// Each frame has the stream's number, three zeros, the length and the data.
+    private boolean download(DataInputStream frames) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
+            frames.readFully(buffer, 0, 3);
+            PrintStream target = stream == STDOUT ? out : err;
+            for (int left = frames.readInt(); left > 0; left -= BUFFER_BYTES) {
+                int count = Math.min(left, BUFFER_BYTES);
+                frames.readFully(buffer, 0, count);
+                target.write(buffer, 0, count);
+            }
+            target.flush();
+            if (out.checkError()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
