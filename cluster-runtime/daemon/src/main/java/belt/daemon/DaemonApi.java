@@ -50,7 +50,7 @@ record DaemonApi(
     private ApiHandler guarded(ApiHandler api) {
         var guard = new ApiClientGuard(node.apiTls(), node::isManager);
         return exchange -> {
-            guard.require(exchange.peer());
+            guard.require(exchange.peer(), LeaderForwarder.isForwarded(exchange));
             api.answer(exchange);
         };
     }

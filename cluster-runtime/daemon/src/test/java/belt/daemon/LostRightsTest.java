@@ -32,6 +32,7 @@ import belt.transport.StreamLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -74,6 +75,15 @@ class LostRightsTest {
                             head -> head.startsWith(REFUSED));
                 }
                 assertThat(AgingCluster.ping(open)).startsWith(REFUSED);
+            }
+            try (Socket forwarding = aging.connect(leader, copy.credentials())) {
+                String request =
+                        "GET /nodes HTTP/1.1\r\nHost: localhost\r\nX-Belt-Forwarded: 1\r\nConnection: close\r\n\r\n";
+                forwarding.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+                assertThat(forwarding.getInputStream().readAllBytes())
+                        .asString(StandardCharsets.UTF_8)
+                        .startsWith("HTTP/1.1 503")
+                        .contains("This node is not a swarm manager");
             }
             assertThat(raftAccepts(leader, copy)).isFalse();
 

@@ -28,14 +28,19 @@ public final class ApiClientGuard {
         this.isManager = isManager;
     }
 
-    /// @throws ApiError 403
-    public void require(PeerIdentity peer) {
+    /// @param forwarded whether the peer passes on another client's request
+    /// @throws ApiError 403; 503 if a former manager forwards a request, so that its client tries another manager
+    public void require(PeerIdentity peer, boolean forwarded) {
         if (!(peer instanceof PeerIdentity.Certificate client)) {
             return;
         }
         if (client.organization().equals(Operator.ORGANIZATION)) {
             requireTrusted(client);
         } else if (!isManager.test(new NodeId(client.commonName()))) {
+            if (forwarded) {
+                throw ApiError.unavailable(
+                        "This node is not a swarm manager. It has been demoted or removed.");
+            }
             throw new ApiError(
                     403, "node " + client.commonName() + " is not a manager of this cluster");
         }

@@ -121,6 +121,11 @@ public final class LeaderForwarder {
         }
     }
 
+    /// Whether another node passed this request on.
+    public static boolean isForwarded(Exchange exchange) {
+        return exchange.header(MARK) != null;
+    }
+
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
