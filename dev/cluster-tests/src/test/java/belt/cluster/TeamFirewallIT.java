@@ -58,7 +58,7 @@ class TeamFirewallIT extends SharedCluster {
         String guide = Files.readString(Operator.CLONE.resolve("docs/guides/ci.md"));
         List<String> setup = guide.lines().filter(line -> line.startsWith("belt ")).toList();
         String credential = ok(setup.getFirst());
-        ok(setup.getLast() + " -y --accept-risk expose --publish 8081");
+        ok(setup.get(1) + " -y --accept-risk expose --publish 8081");
 
         bed.moveOperator(RUNNER);
         assertThat(List.of(reaches(manager, 2376), reaches(manager, 22), reaches(worker, 2376)))
@@ -140,6 +140,10 @@ class TeamFirewallIT extends SharedCluster {
                 SCRIPT.matcher(section).results().map(each -> each.group(1)).toList()) {
             bash(runner, script).succeeds();
         }
+        String exec =
+                Operator.CLONE
+                        + "/belt compose -p shop exec -T app busybox cat /www/page </dev/null";
+        assertThat(bash(runner, exec).succeeds().out()).isEqualTo(name);
         assertThat(sh("grep -rlE 'PRIVATE KEY|belt1[.]' " + name).code())
                 .as("grep finds no key")
                 .isOne();
