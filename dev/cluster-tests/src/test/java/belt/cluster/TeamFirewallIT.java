@@ -142,8 +142,8 @@ class TeamFirewallIT extends SharedCluster {
         }
         String exec =
                 Operator.CLONE
-                        + "/belt compose -p shop exec -T app busybox cat /www/page </dev/null";
-        assertThat(bash(runner, exec).succeeds().out()).isEqualTo(name);
+                        + "/belt compose -p shop exec -T app busybox cat /www/page </dev/null | cmp - page";
+        bash(runner, exec).succeeds();
         assertThat(sh("grep -rlE 'PRIVATE KEY|belt1[.]' " + name).code())
                 .as("grep finds no key")
                 .isOne();
