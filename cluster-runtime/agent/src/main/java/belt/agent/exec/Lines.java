@@ -32,6 +32,10 @@ final class Lines implements AutoCloseable {
         return null;
     }
 
+    boolean hasUnreadBytes() throws IOException {
+        return in.available() > 0;
+    }
+
     static List<byte[]> all(Path file) throws IOException {
         var all = new ArrayList<byte[]>();
         try (var lines = new Lines(file)) {

@@ -5,8 +5,6 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.engine.LogQuery;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,60 +25,22 @@ final class LogReader {
     }
 
     void read(LogQuery query, LogQuery.Sink sink) throws InterruptedException {
-        try {
-            var held = new ArrayDeque<LogEntry>();
-            if (Files.exists(log.previous())) {
-                try (var lines = new Lines(log.previous())) {
-                    takeAll(lines, query, held, sink);
+        try (var cursor = new LogCursor(log)) {
+            for (LogQuery next = query; ; next = live(query)) {
+                boolean over = ended.getAsBoolean(); // checked first, so that nothing is missed
+                var held = new ArrayDeque<LogEntry>();
+                cursor.refresh();
+                takeAll(cursor, next, held, sink);
+                flush(held, next, sink);
+                if (!query.follow() || over) {
+                    return;
                 }
+                Deadline.in(A_WHILE)
+                        .await(POLL_INTERVAL, () -> hasGrown(cursor) || ended.getAsBoolean());
             }
-            if (!Files.exists(log.current()) && !awaitFile(query)) {
-                flush(held, query, sink);
-                return;
-            }
-            follow(query, held, sink);
         } catch (IOException e) {
             throw new BeltException.OperationFailed(
                     AgentProblem.JOURNAL_UNUSABLE, "log " + log.current() + " cannot be read", e);
-        }
-    }
-
-    private boolean awaitFile(LogQuery query) throws InterruptedException {
-        while (query.follow() && !Files.exists(log.current())) {
-            if (Deadline.in(A_WHILE)
-                    .await(
-                            POLL_INTERVAL,
-                            () -> Files.exists(log.current()) || ended.getAsBoolean())) {
-                break;
-            }
-        }
-        return Files.exists(log.current());
-    }
-
-    private void follow(LogQuery query, Deque<LogEntry> held, LogQuery.Sink sink)
-            throws IOException, InterruptedException {
-        Object key = fileKey(log.current());
-        var lines = new Lines(log.current());
-        try {
-            while (true) {
-                boolean over = ended.getAsBoolean(); // checked first, so that nothing is missed
-                takeAll(lines, query, held, sink);
-                flush(held, query, sink);
-                Object now = fileKey(log.current());
-                if (!key.equals(now)) {
-                    takeAll(lines, LogReader.live(query), held, sink);
-                    lines.close();
-                    lines = new Lines(log.current());
-                    key = now;
-                } else if (!query.follow() || over) {
-                    return;
-                } else {
-                    pause(log.current());
-                }
-                query = live(query);
-            }
-        } finally {
-            lines.close();
         }
     }
 
@@ -95,27 +55,16 @@ final class LogReader {
                 -1);
     }
 
-    private void pause(Path file) throws InterruptedException, IOException {
-        long size = Files.size(file);
-        Object key = fileKey(file);
-        Deadline.in(A_WHILE)
-                .await(POLL_INTERVAL, () -> changed(file, size, key) || ended.getAsBoolean());
-    }
-
-    private static boolean changed(Path file, long size, Object key) {
+    private static boolean hasGrown(LogCursor cursor) {
         try {
-            return Files.size(file) != size || !fileKey(file).equals(key);
-        } catch (IOException e) {
-            return true;
+            return cursor.hasGrown();
+        } catch (IOException _) {
+            return true; // the next read reports the error
         }
     }
 
-    private static Object fileKey(Path file) throws IOException {
-        return Files.getAttribute(file, "unix:ino");
-    }
-
     private static void takeAll(
-            Lines lines, LogQuery query, Deque<LogEntry> held, LogQuery.Sink sink)
+            LogCursor lines, LogQuery query, Deque<LogEntry> held, LogQuery.Sink sink)
             throws IOException, InterruptedException {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
             LogEntry entry = LogEntry.parse(line);
