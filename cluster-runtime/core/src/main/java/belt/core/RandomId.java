@@ -1,6 +1,7 @@
 package belt.core;
 
 import java.security.SecureRandom;
+import java.util.Arrays;
 
 /// Object ids in SwarmKit's form: 17 random bytes with the top bit set, printed in base 36, of which the characters 1 to
 /// 25 are kept. Always exactly 25 characters of `[0-9a-z]` (SwarmKit `identity/randomid.go`).
@@ -29,6 +30,12 @@ public final class RandomId {
     public static String next() {
         byte[] bytes = new byte[BYTES];
         RANDOM.nextBytes(bytes);
+        return of(bytes);
+    }
+
+    /// The id for at least {@link #BYTES} uniformly distributed bytes, such as a digest.
+    public static String of(byte[] random) {
+        byte[] bytes = Arrays.copyOf(random, BYTES);
         bytes[0] |= (byte) 0x80;
         return unpack(bytes).substring(1, 1 + LENGTH);
     }

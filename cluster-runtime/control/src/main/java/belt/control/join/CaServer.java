@@ -9,7 +9,6 @@ import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.RandomId;
 import belt.core.Secret;
 import belt.model.Cluster;
 import belt.model.JoinTicket;
@@ -24,6 +23,7 @@ import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +48,7 @@ public final class CaServer {
     private final TicketServer tickets;
     private final Predicate<NodeId> votes;
     private final Function<Role, Secret> logKey;
+    private final InstantSource clock;
 
     /// @param votes whether a node is a member of the Raft group at this moment
     /// @param logKey what a manager needs to read the log; empty if that is not encrypted
@@ -59,6 +60,7 @@ public final class CaServer {
             Supplier<Secret> logKey,
             CaLoader cas) {
         this.votes = votes;
+        this.clock = cas.clock();
         this.logKey = role -> role == Role.MANAGER ? logKey.get() : Secret.of("");
         this.store = store;
         this.proposer = proposer;
@@ -123,13 +125,18 @@ public final class CaServer {
                             new Message.Refusal(
                                     "busy", "its former membership as a manager is being removed"));
         }
-        NodeId id = former.map(Node::id).orElseGet(() -> new NodeId(RandomId.next()));
+        NodeId id =
+                former.map(Node::id)
+                        .orElseGet(() ->
+                                store.read(view ->
+                                        AdmissionIds.choose(view, request, role, clock.instant())));
         // signed before it is stored: on this thread, one per joining node, and not on the one that
         // completes all proposals of an entry sequentially
         JoinAnswer answer =
                 certificateSigner.admit(
                         cluster, role, id, request, managers.managers(), logKey.apply(role));
-        if (answer instanceof JoinAnswer.NotAdmitted) {
+        boolean repeated = former.isEmpty() && store.read(view -> view.node(id)).isPresent();
+        if (repeated || answer instanceof JoinAnswer.NotAdmitted) {
             return CompletableFuture.completedFuture(answer);
         }
         Action entry =

@@ -38,6 +38,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -290,5 +291,41 @@ class TicketTest {
         var waiting = (JoinMessage.JoinWaiting) ask("m1", request);
         nodes.remove(waiting.nodeId(), false);
         assertThat(refusal(ask("m1", request))).contains("was removed from the cluster");
+    }
+
+    private NodeId joinWithToken(CertificateRequest request) {
+        Secret token = store.read(view -> Objects.requireNonNull(view.cluster()).workerToken());
+        var message =
+                new JoinMessage.JoinRequest(
+                        Protocol.OLDEST,
+                        Protocol.VERSION,
+                        token,
+                        request.pem(),
+                        "w1",
+                        FROM,
+                        Availability.ACTIVE,
+                        "",
+                        null);
+        return ((JoinMessage.JoinReply) caServer.join(message, FROM).join().message()).nodeId();
+    }
+
+    @Test
+    void aRepeatedRequestWithAJoinTokenIsAlsoTheSameNode() {
+        var request = CertificateRequest.create();
+        NodeId first = joinWithToken(request);
+        clock.advance(AdmissionIds.PERIOD);
+
+        assertThat(joinWithToken(request)).isEqualTo(first);
+        assertThat(store.<Integer>read(view -> view.nodes().size())).isEqualTo(1);
+        assertThat(joinWithToken(CertificateRequest.create())).isNotEqualTo(first);
+    }
+
+    @Test
+    void anOldRequestDoesNotGetItsNodeIdBack() {
+        var request = CertificateRequest.create();
+        NodeId first = joinWithToken(request);
+        clock.advance(AdmissionIds.PERIOD.multipliedBy(2));
+
+        assertThat(joinWithToken(request)).isNotEqualTo(first);
     }
 }
