@@ -14,18 +14,6 @@ import org.slf4j.LoggerFactory;
 /// idle process has grown.
 final class SpareMemory implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SpareMemory.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
-
-    /// Of processor time in an interval.
-    private static final Duration BUSY = INTERVAL.dividedBy(4);
-
-    private static final int IDLE_INTERVALS = 4;
-
-    /// Light work adds up, too.
-    private static final int REPEAT_INTERVALS = 150;
-
-    /// So much of the heap is not worth any work.
-    private static final long SMALL_BYTES = 32 << 20;
 
     /// Marking more than this takes seconds.
     private static final long LARGE_BYTES = 280 << 20;
@@ -50,20 +38,17 @@ final class SpareMemory implements Runnable {
 
     @Override
     public void run() {
-        long idle = 0;
-        long settled = 0;
+        var schedule = new CollectionSchedule();
+        Duration interval = CollectionSchedule.INTERVAL;
         try {
             Duration before = processorTime();
-            while (Deadline.in(INTERVAL.multipliedBy(2)).pause(INTERVAL)) {
-                boolean busy = processorTime().minus(before).compareTo(BUSY) > 0;
-                idle = busy ? 0 : idle + 1;
-                boolean grown =
-                        runtime.totalMemory() > settled + Math.max(settled / 4, SMALL_BYTES);
-                boolean due = idle % REPEAT_INTERVALS == 0 && settled < 2 * SMALL_BYTES;
-                if (idle == IDLE_INTERVALS || (idle > IDLE_INTERVALS && (grown || due))) {
+            while (Deadline.in(interval.multipliedBy(2)).pause(interval)) {
+                Duration now = processorTime();
+                Duration cpu = now.minus(before);
+                if (schedule.isDueAfter(cpu, runtime.totalMemory())) {
                     giveBack();
-                    settled = runtime.totalMemory();
-                } else if (busy && used() > LARGE_BYTES) {
+                    schedule.collected(processorTime().minus(now), runtime.totalMemory());
+                } else if (CollectionSchedule.isBusy(cpu) && used() > LARGE_BYTES) {
                     leaveRoom(true);
                 }
                 before = processorTime();
@@ -84,7 +69,7 @@ final class SpareMemory implements Runnable {
     private void giveBack() {
         leaveRoom(false);
         System.gc(); // G1 does it beside the other threads: see bin/beltd
-        if (used() > SMALL_BYTES) {
+        if (used() > CollectionSchedule.SMALL_BYTES) {
             compact();
             System.gc();
         }

@@ -129,8 +129,8 @@ final class Cluster implements AutoCloseable {
         ManagerApi api = leader().api();
         for (NodeId node : nodes.ids()) {
             if (!kept.contains(node)) {
-                api.removeNode(node.value());
                 nodes.end(node);
+                api.removeNode(node.value());
             }
         }
     }

@@ -164,6 +164,10 @@ final class ManyServices {
     private UpdateCost measureUpdates() throws IOException, InterruptedException, SimulationFailed {
         List<SimulatedService> unpublished = sample(false);
         List<SimulatedService> published = sample(true);
+        // The leader collects its whole heap some seconds after a deployment, which is not the cost
+        // of an update.
+        start("update after the deployment, not counted", unpublished, leader.api()::update);
+        unpublished = next(unpublished);
         var first = new ArrayList<Cost>();
         var second = new ArrayList<Cost>();
         for (int round = 0; round < options.rounds(); round++) {
