@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -63,7 +62,6 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private static final Duration EXPIRY_ROUND = Duration.ofSeconds(2);
     private static final Duration LEAVING = Duration.ofSeconds(10);
     private static final Duration PRUNE_RETRY = Duration.ofSeconds(5);
-    private static final Duration BETWEEN_PATHS = Duration.ofSeconds(30);
 
     private final Host host;
     private final Timer timer;
@@ -129,7 +127,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         peers.start();
         lookups.start();
         demand.start();
-        planPath();
+        new PathSampler(diagnosis.paths(), this::pathTargets, timer).schedule();
     }
 
     private void restore(NetworkUpdate saved) {
@@ -509,42 +507,10 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         standbyUpdates.changed();
     }
 
-    private void planPath() {
-        timer.after(BETWEEN_PATHS, () -> Thread.ofVirtual().name("try path").start(this::tryPath));
-    }
-
-    /// Tries the way to one task on another node, each time a random one.
-    private void tryPath() {
-        try {
-            Optional<Endpoint> target = anyElsewhere();
-            if (target.isPresent()) {
-                String address = target.get().addresses().getFirst();
-                if (!diagnosis.paths().tryPath(target.get().key().network(), address)) {
-                    LOG.debug("no answer from {} on node {}", address, target.get().host());
-                }
-            }
-        } catch (BeltException e) {
-            LOG.debug("trying a path failed: {}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return;
-        }
-        planPath();
-    }
-
-    private Optional<Endpoint> anyElsewhere() {
+    private List<Endpoint> pathTargets() {
         lock.lock();
         try {
-            List<Endpoint> elsewhere =
-                    table.ingress().stream()
-                            .flatMap(each -> table.endpoints(each.network().id()).stream())
-                            .filter(each -> each.serving() && !each.addresses().isEmpty())
-                            .filter(each -> !each.host().equals(host.address()))
-                            .toList();
-            return elsewhere.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            elsewhere.get(ThreadLocalRandom.current().nextInt(elsewhere.size())));
+            return PathSampler.targets(table, host.address());
         } finally {
             lock.unlock();
         }
@@ -562,48 +528,14 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             TaskId task, List<PortConfig> wanted, List<NetworkAttachment> attachments) {
         lock.lock();
         try {
-            String ingress = table.ingress().map(each -> each.network().id()).orElse("");
-            Optional<String> address =
-                    attachments.stream()
-                            .filter(each -> each.network().equals(ingress))
-                            .flatMap(each -> each.addresses().stream())
-                            .map(each -> each.replaceFirst("/.*", ""))
-                            .findFirst();
-            if (address.isEmpty()) {
-                return List.of();
+            HostModePorts chosen = HostModePorts.choose(table, task, wanted, attachments);
+            if (!chosen.added().isEmpty()) {
+                applyPorts(chosen.added(), List.of());
             }
-            List<MeshPort> present =
-                    PublishedPorts.locals(table).stream()
-                            .filter(each -> each.service().value().equals(task.value()))
-                            .toList();
-            var added = new ArrayList<MeshPort>();
-            var published = new ArrayList<PortConfig>();
-            for (PortConfig port : wanted) {
-                int open =
-                        present.stream()
-                                .filter(each ->
-                                        each.target() == port.target()
-                                                && each.protocol() == port.protocol()
-                                                && (port.published() == 0
-                                                        || port.published() == each.published()))
-                                .findFirst()
-                                .map(MeshPort::published)
-                                .orElseGet(() -> add(task, port, address.get(), added));
-                published.add(port.withPublished(open));
-            }
-            if (!added.isEmpty()) {
-                applyPorts(added, List.of());
-            }
-            return published;
+            return chosen.published();
         } finally {
             lock.unlock();
         }
-    }
-
-    private static int add(TaskId task, PortConfig port, String address, List<MeshPort> added) {
-        int open = PublishedPorts.free(port.published(), port.protocol());
-        added.add(PublishedPorts.local(task, open, port.protocol(), port.target(), address));
-        return open;
     }
 
     @Override
@@ -611,10 +543,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         resolvers.forget(task.value());
         lock.lock();
         try {
-            List<MeshPort> gone =
-                    PublishedPorts.locals(table).stream()
-                            .filter(each -> each.service().value().equals(task.value()))
-                            .toList();
+            List<MeshPort> gone = HostModePorts.existing(table, task);
             if (!gone.isEmpty()) {
                 applyPorts(List.of(), gone);
             }
