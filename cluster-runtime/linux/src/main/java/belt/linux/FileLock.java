@@ -60,7 +60,8 @@ public final class FileLock implements AutoCloseable {
 
     private static int attempt(Path file) {
         makeFolder(file);
-        int fd = Native.open(file.toString(), Native.O_RDWR_CREATE_CLOEXEC, 0644);
+        // Anyone who can read the file can also hold the lock.
+        int fd = Native.open(file.toString(), Native.O_RDWR_CREATE_CLOEXEC, 0600);
         if (fd == -Native.ENOENT) {
             return -1; // its folder was removed between the two steps: try again
         }

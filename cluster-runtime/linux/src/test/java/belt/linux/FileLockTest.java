@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -46,5 +47,14 @@ class FileLockTest {
         try (var _ = second.get()) {
             assertThat(Files.readString(file)).isEqualTo("second\n");
         }
+    }
+
+    @Test
+    void otherUsersCannotOpenTheFileToHoldTheLock() throws Exception {
+        Path file = folder.resolve("lock");
+        FileLock.take(file, "first", Duration.ZERO).close();
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
     }
 }
