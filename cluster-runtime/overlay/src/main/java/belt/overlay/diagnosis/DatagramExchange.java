@@ -31,9 +31,12 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramExchange.class);
     private static final int MARK = 0x62656c74; // belt
     private static final int MAX_BYTES = 65_535;
-    private static final Duration ROUND = Duration.ofMillis(250);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(25);
 
-    /// Of the smallest size so many are sent in each round, with numbers.
+    /// Per peer. A longer window is for slow nodes, so it spreads the same work over more time.
+    private static final int MAX_NUMBERED = 120;
+
+    /// The larger sizes are sent once for so many numbered datagrams, which have the smallest size.
     private static final int NUMBERED = 10;
 
     private static final int BUFFER_BYTES = 4 << 20;
@@ -58,6 +61,8 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
         var received = new TreeMap<Integer, Received>();
         long dropsBefore = overflows(socket);
         var packet = new DatagramPacket(new byte[MAX_BYTES], MAX_BYTES);
+        Duration spread = end.left().dividedBy(MAX_NUMBERED);
+        Duration pause = spread.compareTo(MIN_PAUSE) > 0 ? spread : MIN_PAUSE;
         for (int number = 1; !end.passed(); number++) {
             for (InetSocketAddress peer : peers) {
                 send(socket, peer, sizes.getFirst(), number);
@@ -65,7 +70,6 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
                     sizes.stream().skip(1).forEach(size -> send(socket, peer, size, 0));
                 }
             }
-            Duration pause = ROUND.dividedBy(NUMBERED);
             Deadline next = Deadline.in(end.left().compareTo(pause) < 0 ? end.left() : pause);
             // a slow node reads all that has come before it sends more
             boolean more = true;

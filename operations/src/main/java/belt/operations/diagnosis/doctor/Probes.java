@@ -155,11 +155,11 @@ final class Probes {
     private ProbeRound round(Duration window, boolean first) throws InterruptedException {
         long endNanos = System.nanoTime() + window.toNanos();
         var lags = new ConcurrentHashMap<String, Duration>();
+        var failedRepeats = new HashMap<String, String>();
         int run = random.nextInt(Integer.MAX_VALUE);
         var requests = new ArrayList<Request<?>>();
         for (Known each : known) {
-            // If a repeated probe times out, the node is slow and its earlier report proves
-            // nothing.
+            // A repeated probe that times out also calls for a longer window.
             boolean reported = reports.containsKey(each.number());
             var probe =
                     new PathProbe(
@@ -189,13 +189,14 @@ final class Probes {
                                                     earlier == null
                                                             ? (first ? report : null)
                                                             : merge(earlier, report)),
-                            problem ->
-                                    failures.addAll(
-                                            first
-                                                    ? List.of(
-                                                            SilentNodes.silent(
-                                                                    each.name(), problem))
-                                                    : List.of())));
+                            problem -> {
+                                if (first) {
+                                    failures.add(SilentNodes.silent(each.name(), problem));
+                                } else if (reported) {
+                                    failedRepeats.put(
+                                            each.name(), String.valueOf(problem.getMessage()));
+                                }
+                            }));
             if (options.depth() == Depth.WAYS && (first || ways.containsKey(each.number()))) {
                 requests.add(ways(each, window));
                 if (!first) {
@@ -205,7 +206,7 @@ final class Probes {
         }
         requests.addAll(knocks(window));
         all(requests);
-        return new ProbeRound(window, lags);
+        return new ProbeRound(window, lags, failedRepeats);
     }
 
     private Map<Integer, String> peers(Known node) {

@@ -412,15 +412,34 @@ class DiagnosisTest {
     void whatANodeMissedThatMayHaveBegunLateProvesNothing() {
         var answers = new Answers(3).noFramesTo(3).noProbesTo(3);
         var lags = Map.of("node1", Duration.ofMillis(300), "node3", Duration.ofSeconds(6));
-        var first = new ProbeRound(Duration.ofSeconds(3), lags);
+        var first = new ProbeRound(Duration.ofSeconds(3), lags, Map.of());
         assertThat(answers.diagnosis(first.doubts()).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.INCONCLUSIVE);
 
-        var longer = new ProbeRound(first.nextWindow(), lags);
+        var longer = new ProbeRound(first.nextWindow(), lags, Map.of());
         assertThat(answers.diagnosis(longer.doubts()).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.UNREACHABLE);
+    }
+
+    @Test
+    void theFirstReportOfANodeWhoseRepeatedProbeFailedProvesNothing() {
+        var answers = new Answers(3).noFramesTo(3).noProbesTo(3);
+        Duration window = Duration.ofSeconds(10);
+        for (Duration lag : List.of(Duration.ofSeconds(-5), Duration.ofSeconds(30))) {
+            var round = new ProbeRound(window, Map.of("node3", lag), Map.of("node3", "timed out"));
+
+            assertThat(answers.diagnosis(round.doubts()).findings())
+                    .singleElement()
+                    .satisfies(finding -> {
+                        assertThat(finding.cause()).isEqualTo(Cause.INCONCLUSIVE);
+                        assertThat(finding.evidence())
+                                .containsExactly(
+                                        "node3 did not complete a repeated probe: timed out");
+                    });
+            assertThat(round.nextWindow().equals(window)).isEqualTo(lag.isNegative());
+        }
     }
 
     @Test
