@@ -8,6 +8,7 @@ import belt.client.Credentials;
 import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.client.TaskSummary;
 import belt.core.Deadline;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.Forecast;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +98,25 @@ class LargeServiceTest {
             run.belt(0, "why", "web.7");
             assertThat(run.out).contains("web.7: pending", "1 task pending");
             forecastsTransferLittle(world);
+            pagesAServiceThatHasMoreTasksThanItsSizeSuggests(api, both.getFirst());
         }
+    }
+
+    /// Such as right after it was scaled down.
+    private static void pagesAServiceThatHasMoreTasksThanItsSizeSuggests(
+            ClusterClient api, ServiceSummary web) throws IOException {
+        String json =
+                "{\"ID\":\"%s\",\"Spec\":{\"Name\":\"web\",\"Mode\":{\"Replicated\":{\"Replicas\":1}}}}";
+        var shrunk =
+                ServiceSummary.of(
+                        JsonObject.parse(
+                                json.formatted(web.id()).getBytes(StandardCharsets.UTF_8)));
+        var slots = new ArrayList<Long>();
+        for (List<TaskSummary> page : api.tasks().pages(shrunk, Map.of())) {
+            assertThat(page).hasSizeLessThanOrEqualTo(ServiceSummary.MAX_LISTED_TASKS);
+            page.forEach(task -> slots.add(task.slot()));
+        }
+        assertThat(slots).hasSize(TASKS).doesNotHaveDuplicates();
     }
 
     private static void forecastsTransferLittle(ServedWorld world) throws IOException {

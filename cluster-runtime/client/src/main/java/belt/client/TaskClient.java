@@ -36,6 +36,28 @@ public final class TaskClient {
                 api.getList("/tasks" + filters(filters) + "&slots=" + firstSlot + "-" + lastSlot));
     }
 
+    /// The tasks that {@link #list} would return; empty if they are too many for one response.
+    public Optional<List<TaskSummary>> findAll(Map<String, List<String>> filters) {
+        return findAll(filters, "");
+    }
+
+    /// The same for the tasks from a slot on.
+    Optional<List<TaskSummary>> findAllFrom(Map<String, List<String>> filters, long firstSlot) {
+        return findAll(filters, "&slots=" + firstSlot + "-" + Integer.MAX_VALUE);
+    }
+
+    private Optional<List<TaskSummary>> findAll(Map<String, List<String>> filters, String range) {
+        String path =
+                "/tasks" + filters(filters) + range + "&sample=" + ServiceSummary.MAX_LISTED_TASKS;
+        Wire.Reply reply = api.send("GET", path, NOTHING);
+        return TaskDecoder.omitted(reply.header("belt-omitted-tasks")).isEmpty()
+                ? Optional.of(
+                        TaskDecoder.decodeAll(api.list(reply.body())).stream()
+                                .sorted(Comparator.comparing(TaskSummary::createdAt))
+                                .toList())
+                : Optional.empty();
+    }
+
     /// Streams the tasks that {@link #list} would return.
     public void forEach(Map<String, List<String>> filters, Consumer<TaskSummary> action) {
         var decoder = new TaskDecoder();

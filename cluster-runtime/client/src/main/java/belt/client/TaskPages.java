@@ -5,11 +5,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /// Reads the tasks of a service one page at a time. All tasks of a slot, or of a node for a global service, are on the same page.
 final class TaskPages implements Iterator<List<TaskSummary>> {
     private static final int FIRST_PAGE = 200;
-    private static final long LAST_SLOT = Integer.MAX_VALUE;
+
+    /// How many pages are read before the rest is requested again, if it was too large.
+    private static final int PAGES_BETWEEN_TRIES = 10;
 
     /// The number of characters that a node id can start with.
     private static final int ID_RADIX = 36;
@@ -18,11 +21,16 @@ final class TaskPages implements Iterator<List<TaskSummary>> {
     private final ServiceSummary service;
     private final Map<String, List<String>> filters;
     private long position;
+
+    /// Up to this slot, the remaining tasks are expected to be too many for one response.
+    private long denseUntil;
+
     private boolean finished;
 
     TaskPages(TaskClient client, ServiceSummary service, Map<String, List<String>> filters) {
         this.client = client;
         this.service = service;
+        this.denseUntil = service.isLarge() ? service.estimatedTasks() : -1;
         this.filters = new HashMap<>(filters);
         this.filters.put("service", List.of(service.id()));
     }
@@ -37,9 +45,15 @@ final class TaskPages implements Iterator<List<TaskSummary>> {
         if (finished) {
             throw new NoSuchElementException();
         }
-        if (!service.isLarge()) {
-            finished = true;
-            return client.list(filters);
+        // A service that was scaled down has more tasks, and higher slots, than its size suggests.
+        if (position > denseUntil) {
+            Optional<List<TaskSummary>> rest =
+                    position == 0 ? client.findAll(filters) : client.findAllFrom(filters, position);
+            if (rest.isPresent()) {
+                finished = true;
+                return rest.get();
+            }
+            denseUntil = position + (long) PAGES_BETWEEN_TRIES * ServiceSummary.MAX_LISTED_TASKS;
         }
         return service.spec().mode().isPerNode() ? nextNodes() : nextSlots();
     }
@@ -47,11 +61,9 @@ final class TaskPages implements Iterator<List<TaskSummary>> {
     /// Pages start small, because a reader such as `head` may need only a few tasks.
     private List<TaskSummary> nextSlots() {
         long end = position + Math.clamp(position, FIRST_PAGE, ServiceSummary.MAX_LISTED_TASKS);
-        // Higher slots remain after a service is scaled down.
-        long last = position <= service.estimatedTasks() ? end - 1 : LAST_SLOT;
-        List<TaskSummary> tasks = client.list(filters, position, last);
+        List<TaskSummary> tasks = client.list(filters, position, end - 1);
         // An older manager ignores the range and returns all tasks.
-        finished = last == LAST_SLOT || tasks.stream().anyMatch(task -> task.slot() > last);
+        finished = tasks.stream().anyMatch(task -> task.slot() >= end);
         position = end;
         return tasks;
     }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -104,9 +105,13 @@ public final class TaskSamples {
 
         latest.clear();
         try {
+            Optional<List<TaskSummary>> all = client.findAll(query(batch));
+            if (all.isEmpty()) {
+                batch.forEach(batches::remove);
+                return;
+            }
             Map<String, List<TaskSummary>> tasks =
-                    client.list(query(batch)).stream()
-                            .collect(Collectors.groupingBy(TaskSummary::serviceId));
+                    all.get().stream().collect(Collectors.groupingBy(TaskSummary::serviceId));
             batch.forEach(id ->
                     latest.put(
                             id,

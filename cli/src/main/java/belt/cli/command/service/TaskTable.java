@@ -32,8 +32,6 @@ import java.util.stream.Collectors;
 public final class TaskTable {
     private static final int SHORT_ID = 12;
 
-    // in slots
-
     /// The options of every command that lists tasks.
     public static final class Options {
         private final Opt<String> format =
@@ -118,8 +116,11 @@ public final class TaskTable {
                 <= ServiceSummary.MAX_LISTED_TASKS) {
             var own = new LinkedHashMap<>(filters);
             own.put("service", services.stream().map(ServiceSummary::id).toList());
-            print(client.tasks().list(own));
-            return;
+            Optional<List<TaskSummary>> tasks = client.tasks().findAll(own);
+            if (tasks.isPresent()) {
+                print(tasks.get());
+                return;
+            }
         }
         var pages = new Pages<>(call.out(), view(), style.format());
         Names names = names(style.resolve());
