@@ -116,7 +116,7 @@ class ApplyTest {
                 """
                 {"format": 1, "cluster": "demo", "inputs": "salt:00",
                  "words": ["stack", "deploy", "-d", "--resolve-image", "never", "shop"],
-                 "plan": ["= network shop_default", "~ service shop_app",
+                 "plan": ["= network shop_default  a reason in older words", "~ service shop_app",
                    "  - Mode.Replicas: 1",
                    "  - TaskTemplate.ContainerSpec.Env: A=1",
                    "  - TaskTemplate.ContainerSpec.Image: example/web:1",

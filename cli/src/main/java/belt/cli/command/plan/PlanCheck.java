@@ -88,10 +88,11 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                 .toList();
     }
 
-    /// The lines of steps, without their field lines and alignment.
+    /// The lines of steps, without their field lines and alignment. Lines about things that are kept are no steps, and their reasons are
+    /// worded differently in each release.
     private static List<String> headings(List<String> lines) {
         return lines.stream()
-                .filter(line -> !line.startsWith("  "))
+                .filter(line -> !line.startsWith("  ") && !line.startsWith("= "))
                 .map(line -> line.strip().replaceAll(" +", " "))
                 .toList();
     }
