@@ -9,7 +9,9 @@ public enum CliProblem implements ProblemCode {
     BAD_ARGUMENTS("cli.bad-arguments", "Add --help to the command to see its arguments"),
     UNKNOWN_TOPIC("cli.unknown-topic", "Run belt help topics to list the topics"),
     BAD_FORMAT("cli.bad-format", "Run belt help output to see the output formats"),
-    NO_PLAN("cli.no-plan", "To run the command, omit --plan and --dry-run and unset BELT_PLAN"),
+    NO_PLAN(
+            "cli.no-plan",
+            "To run the command, omit --plan and --dry-run, and unset BELT_PLAN and BELT_DRY_RUN"),
     NO_TERMINAL(
             "cli.no-terminal", "Run the command in a terminal, or use -o json if it is supported"),
     SELF_TEST(
