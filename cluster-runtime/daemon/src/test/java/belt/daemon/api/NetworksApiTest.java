@@ -161,6 +161,14 @@ class NetworksApiTest {
     }
 
     @Test
+    void aRemovedNetworkCannotBeRemovedAgainThroughItsStandIn() throws Exception {
+        assertThat(ask("DELETE", "/networks/shop", "")).contains("204 No Content");
+
+        assertThat(ask("DELETE", "/networks/e1", ""))
+                .contains("404 Not Found", "network e1 not found");
+    }
+
+    @Test
     void aWorkerKnowsWhatItsEngineHasOfTheClusters() throws Exception {
         asked = cluster.machine("node2");
         asked.machine().engineSocket(folder.resolve("engine"));

@@ -101,7 +101,7 @@ public final class NetworkFinder {
                 .isPresent();
     }
 
-    private Optional<Json> standInNamed(String name) {
+    Optional<Json> standInNamed(String name) {
         return engine.find("/networks/" + encode(name))
                 .filter(each -> !NetworkAnswers.label(each, LABEL).isEmpty());
     }

@@ -239,6 +239,10 @@ public final class NetworksApi {
                         .or(() -> finder.findOnWorker(parts.getFirst()))
                         .isPresent();
         if (!ours) {
+            // The stand-in of a removed network remains for a moment, and beltd removes it.
+            if (!finder.isOutside() && finder.standInNamed(parts.getFirst()).isPresent()) {
+                throw notFound(parts.getFirst());
+            }
             askEngine(exchange, parts.getFirst());
             return;
         }
