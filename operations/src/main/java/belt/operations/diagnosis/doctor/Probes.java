@@ -87,20 +87,23 @@ final class Probes {
         }
         boolean brief = options.depth() == Depth.BRIEF;
         // healthy nodes begin within a fraction of a second
-        ProbeRound round = round(Duration.ofSeconds(brief ? 1 : 3), true);
+        ProbeRound round = round(Duration.ofSeconds(brief ? 1 : 3), Pass.FIRST);
         all(knocks(KNOCK));
-        for (int done = 1;
-                isIncomplete() || (done == 1 && ways.values().stream().anyMatch(Ways::isSuspect));
-                done++) {
+        boolean traced = false;
+        while (isIncomplete() || (!traced && ways.values().stream().anyMatch(Ways::isSuspect))) {
             Duration next = brief ? round.window() : round.nextWindow();
-            if (!next.equals(round.window())) {
+            boolean longer = !next.equals(round.window());
+            if (longer) {
                 options.say()
                         .accept("nodes are slow: probing again for " + next.toSeconds() + " s");
-            } else if (done > 1) {
+            } else if (traced) {
                 failures.addAll(brief ? List.of() : round.doubts());
                 break;
             }
-            round = round(next, false);
+            // Tracing costs more than the probes, which may all arrive once slow nodes have more
+            // time.
+            traced |= !longer || !isIncomplete() || options.depth() != Depth.WAYS;
+            round = round(next, traced ? Pass.TRACED : Pass.PATHS_ONLY);
         }
         var nodes = new ArrayList<ExaminedNode>();
         for (Known each : known) {
@@ -152,7 +155,14 @@ final class Probes {
         }
     }
 
-    private ProbeRound round(Duration window, boolean first) throws InterruptedException {
+    private enum Pass {
+        FIRST,
+        PATHS_ONLY,
+        TRACED
+    }
+
+    private ProbeRound round(Duration window, Pass pass) throws InterruptedException {
+        boolean first = pass == Pass.FIRST;
         long endNanos = System.nanoTime() + window.toNanos();
         var lags = new ConcurrentHashMap<String, Duration>();
         var failedRepeats = new HashMap<String, String>();
@@ -197,7 +207,8 @@ final class Probes {
                                             each.name(), String.valueOf(problem.getMessage()));
                                 }
                             }));
-            if (options.depth() == Depth.WAYS && (first || ways.containsKey(each.number()))) {
+            if (options.depth() == Depth.WAYS
+                    && (first || (pass == Pass.TRACED && ways.containsKey(each.number())))) {
                 requests.add(ways(each, window));
                 if (!first) {
                     requests.add(drops(each, window));
