@@ -66,8 +66,9 @@ class ContainerdImagesIT {
             sh.ok("belt node update --label-add belt.builder=true node2");
             deploy("three");
             assertThat(sh.ok("belt logs --unit beltd node2"))
-                    .contains("completing image")
-                    .doesNotContain("verified and with all layers");
+                    .contains("1 of 2 layers were missing")
+                    .doesNotContain(
+                            "is read through the engine's API", "verified and with all layers");
             collect();
         } finally {
             sh.run("belt rm -y --accept-risk data-loss,lose-quorum @all");

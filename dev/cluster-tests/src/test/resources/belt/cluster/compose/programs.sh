@@ -9,9 +9,13 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
 cd "$work"
-mkdir -p archives/partial {all,base,servers}/usr/{bin,sbin,lib,lib64}
+mkdir -p {archives,lists}/partial {all,base,servers}/usr/{bin,sbin,lib,lib64}
 for directory in {all,base,servers}/{bin,sbin,lib,lib64}; do ln -s "usr/${directory#*/}" "$directory"; done
-apt-get -qq -y --download-only --no-install-recommends -o Dir::State::Status=/dev/null -o "Dir::Cache=$work" -o Debug::NoLocking=1 \
+# The cluster tests do not see this host's package lists.
+apt=(apt-get -qq -y -o "Dir::State=$work" -o "Dir::State::lists=$work/lists" -o Dir::State::Status=/dev/null -o "Dir::Cache=$work"
+    -o Debug::NoLocking=1 -o Acquire::Retries=3)
+"${apt[@]}" update || true # a source that has none of the packages may fail
+"${apt[@]}" --download-only --no-install-recommends \
     install busybox-static util-linux python3 nginx redis-server postgresql mariadb-server php-fpm php-mysql nodejs
 for package in archives/*.deb; do
     case ${package#*/} in libllvm* | libz3* | *perl* | locales* | libc-l10n* | systemd*) continue ;; esac
