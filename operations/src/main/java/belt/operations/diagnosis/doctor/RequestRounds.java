@@ -41,6 +41,7 @@ final class RequestRounds {
     private static final int MAX_TRACED = 96;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration SLOW_TIMEOUT = ProbeRound.TIMEOUT;
 
     private final Function<String, RequestProbe> probes;
     private final Diagnosis probed;
@@ -74,10 +75,15 @@ final class RequestRounds {
         List<CapturedRequest> first = round(List.of(), TIMEOUT);
         noteUntested(first);
         List<CapturedRequest> suspect = failed(first).toList();
-        List<Planned> retries =
-                plan(suspect.stream().map(CapturedRequest::path).distinct().toList(), MAX_TRACED);
-        List<CapturedRequest> second =
-                retries.isEmpty() || !doubts.isEmpty() ? List.of() : round(retries, RETRY_TIMEOUT);
+        List<CapturedRequest> second = repeat(suspect, RETRY_TIMEOUT);
+        if (failed(second).allMatch(CapturedRequest::isMerelySlow)) {
+            List<CapturedRequest> slow = failed(second).toList();
+            second =
+                    Stream.concat(
+                                    second.stream().filter(each -> !slow.contains(each)),
+                                    repeat(slow, SLOW_TIMEOUT).stream())
+                            .toList();
+        }
         List<RequestFailure> failures =
                 doubts.isEmpty() ? explain(failed(second).toList()) : List.of();
         Diagnosis diagnosis =
@@ -87,6 +93,13 @@ final class RequestRounds {
             noteUnrepeated(suspect, second);
         }
         return diagnosis.withGaps(gaps);
+    }
+
+    private List<CapturedRequest> repeat(List<CapturedRequest> requests, Duration timeout)
+            throws InterruptedException {
+        List<Planned> retries =
+                plan(requests.stream().map(CapturedRequest::path).distinct().toList(), MAX_TRACED);
+        return retries.isEmpty() || !doubts.isEmpty() ? List.of() : round(retries, timeout);
     }
 
     private void choose(List<ExaminedNode> examined) {

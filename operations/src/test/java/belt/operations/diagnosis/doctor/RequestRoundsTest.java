@@ -3,8 +3,10 @@ package belt.operations.diagnosis.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.WayReport.Attempt;
+import belt.core.probe.Header;
 import belt.core.probe.RequestProbe;
 import belt.core.probe.RequestProbe.Endpoint;
+import belt.core.probe.Sighting;
 import belt.core.probe.TestRequest;
 import belt.core.probe.TestRequest.Result;
 import java.time.Duration;
@@ -98,5 +100,79 @@ class RequestRoundsTest {
                         .run(probed.paths().stream().map(each -> each.from()).toList(), false);
         assertThat(diagnosis.unknown())
                 .anyMatch(line -> line.contains("to service web (10.1.0.2 on network shop)"));
+    }
+
+    /// A node that loses no packets, but needs some time for each request.
+    private static final class Slow implements RequestProbe {
+        private final Duration needed;
+        private final Scripted endpoints = new Scripted(Collections.emptyIterator());
+        private List<TestRequest> sent = List.of();
+
+        Slow(Duration needed) {
+            this.needed = needed;
+        }
+
+        @Override
+        public Endpoints open(Round round) {
+            sent = List.of();
+            return endpoints.open(round);
+        }
+
+        @Override
+        public List<Result> send(int run, List<TestRequest> requests, Duration timeout) {
+            sent = requests;
+            return Collections.nCopies(
+                    requests.size(),
+                    timeout.compareTo(needed) < 0 ? Result.STALLED : Result.COMPLETED);
+        }
+
+        @Override
+        public Evidence close(int run) {
+            return new Evidence(sent.stream().map(Slow::arrival).toList(), "", "", "");
+        }
+
+        private static Sighting arrival(TestRequest request) {
+            var header =
+                    new Header(
+                            false,
+                            request.source(),
+                            request.id(),
+                            request.address(),
+                            request.port());
+            return new Sighting(
+                    request.id(),
+                    false,
+                    Sighting.Layer.TUNNEL,
+                    "",
+                    "eth0",
+                    false,
+                    header,
+                    true,
+                    1,
+                    0,
+                    false);
+        }
+
+        @Override
+        public String lookUp(RouteQuery query) {
+            return "";
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "60, false"})
+    void aSlowNodeGetsMoreTimeBeforeItIsInconclusive(int seconds, boolean healthy)
+            throws InterruptedException {
+        Diagnosis probed = new Answers(2).diagnosis();
+        var slow = new Slow(Duration.ofSeconds(seconds));
+        var other = new Slow(Duration.ZERO);
+
+        Diagnosis diagnosis =
+                new RequestRounds(name -> name.equals("node1") ? slow : other, probed, Map.of())
+                        .run(probed.paths().stream().map(Path::from).toList(), false);
+
+        assertThat(diagnosis.findings())
+                .extracting(Finding::cause)
+                .isEqualTo(healthy ? List.of() : List.of(Cause.INCONCLUSIVE));
     }
 }
