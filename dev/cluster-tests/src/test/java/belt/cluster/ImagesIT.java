@@ -178,7 +178,7 @@ class ImagesIT extends SharedCluster {
         assertEveryTaskHas("1");
         deploy("belt image push --archive tool.tar.gz tool:1");
         assertEveryTaskHas("2");
-        assertThat(sh.fails(1, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
+        assertThat(sh.fails(5, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
                 .contains("the cluster has no image belt.internal/tool:9");
         deploy("mv good app/Dockerfile");
     }
