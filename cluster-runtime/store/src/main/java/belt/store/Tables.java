@@ -312,6 +312,11 @@ final class Tables implements View {
     }
 
     @Override
+    public long removedNodes() {
+        return nextNodeNumber - 1 - nodes.size();
+    }
+
+    @Override
     public Optional<Node> nodeByNumber(long number) {
         return Optional.ofNullable(nodeNumbers.get(number)).flatMap(this::node);
     }

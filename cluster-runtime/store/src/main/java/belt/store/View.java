@@ -39,6 +39,9 @@ public interface View {
 
     Optional<Node> node(NodeId id);
 
+    /// How many nodes have been removed since the cluster was created.
+    long removedNodes();
+
     /// The node with this {@link Node#number()}.
     Optional<Node> nodeByNumber(long number);
 

@@ -11,34 +11,39 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.LongStream;
 
-/// Derives the id of a new node from its join request. A request that is repeated after a lost reply or a change of leader then finds the
-/// node that the first attempt has stored.
+/// Derives the id of a new node from its join request. A request that is repeated after a change of leader then finds the node that the
+/// first attempt has stored.
 ///
-/// The id also depends on the time. Otherwise a removed node could replay its request, get its id back and revive its old certificates.
+/// The id also depends on the number of removed nodes, so that a removed node cannot get its id back and revive its certificates. It
+/// depends on the time, so that an old request cannot be replayed for a new certificate.
 final class AdmissionIds {
     static final Duration PERIOD = Duration.ofMinutes(5);
 
+    /// @param repeated whether an earlier attempt has stored the node
+    record Choice(NodeId id, boolean repeated) {}
+
     private AdmissionIds() {}
 
-    static NodeId choose(View view, JoinMessage.JoinRequest request, Role role, Instant now) {
-        if (!request.former().isEmpty()) {
-            return new NodeId(RandomId.next()); // its key is not new, and may have been copied
-        }
+    static Choice choose(View view, JoinMessage.JoinRequest request, Role role, Instant now) {
         long period = now.getEpochSecond() / PERIOD.toSeconds();
         // The next period covers a former leader whose clock is ahead.
         return LongStream.rangeClosed(period - 1, period + 1)
-                .mapToObj(each -> derive(request, each))
+                .mapToObj(each -> derive(view, request, each))
                 .flatMap(id -> view.node(id).stream())
                 .findFirst()
-                .map(node -> node.spec().role() == role ? node.id() : new NodeId(RandomId.next()))
-                .orElseGet(() -> derive(request, period));
+                .map(node ->
+                        node.spec().role() == role
+                                ? new Choice(node.id(), true)
+                                : new Choice(new NodeId(RandomId.next()), false))
+                .orElseGet(() -> new Choice(derive(view, request, period), false));
     }
 
-    private static NodeId derive(JoinMessage.JoinRequest request, long period) {
+    private static NodeId derive(View view, JoinMessage.JoinRequest request, long period) {
         String text =
                 String.join(
                         "\0",
                         Long.toString(period),
+                        Long.toString(view.removedNodes()),
                         request.token().reveal(),
                         request.request(),
                         request.hostname(),

@@ -125,18 +125,18 @@ public final class CaServer {
                             new Message.Refusal(
                                     "busy", "its former membership as a manager is being removed"));
         }
-        NodeId id =
-                former.map(Node::id)
+        AdmissionIds.Choice choice =
+                former.map(node -> new AdmissionIds.Choice(node.id(), false))
                         .orElseGet(() ->
                                 store.read(view ->
                                         AdmissionIds.choose(view, request, role, clock.instant())));
+        NodeId id = choice.id();
         // signed before it is stored: on this thread, one per joining node, and not on the one that
         // completes all proposals of an entry sequentially
         JoinAnswer answer =
                 certificateSigner.admit(
                         cluster, role, id, request, managers.managers(), logKey.apply(role));
-        boolean repeated = former.isEmpty() && store.read(view -> view.node(id)).isPresent();
-        if (repeated || answer instanceof JoinAnswer.NotAdmitted) {
+        if (choice.repeated() || answer instanceof JoinAnswer.NotAdmitted) {
             return CompletableFuture.completedFuture(answer);
         }
         Action entry =

@@ -328,4 +328,13 @@ class TicketTest {
 
         assertThat(joinWithToken(request)).isNotEqualTo(first);
     }
+
+    @Test
+    void aRemovedNodeDoesNotGetItsIdBack() {
+        var request = CertificateRequest.create();
+        NodeId first = joinWithToken(request);
+        nodes.remove(first, true);
+
+        assertThat(joinWithToken(request)).isNotEqualTo(first);
+    }
 }
