@@ -18,6 +18,7 @@ final class CollectionSchedule {
 
     private long idleIntervals;
     private long settledBytes;
+    private boolean uncollectedWork;
     private Duration busyCpu = Duration.ZERO;
     private Duration collectionCpu = Duration.ZERO;
 
@@ -30,6 +31,7 @@ final class CollectionSchedule {
         if (isBusy(cpu)) {
             idleIntervals = 0;
             busyCpu = busyCpu.plus(cpu);
+            uncollectedWork = true;
             return false;
         }
         if (++idleIntervals < IDLE_INTERVALS) {
@@ -41,10 +43,16 @@ final class CollectionSchedule {
         busyCpu = Duration.ZERO;
         return worked
                 || heapBytes > settledBytes + Math.max(settledBytes / 4, SMALL_BYTES)
-                || (idleIntervals % REPEAT_INTERVALS == 0 && settledBytes < 2 * SMALL_BYTES);
+                || (idleIntervals % REPEAT_INTERVALS == 0
+                        && (uncollectedWork || settledBytes < 2 * SMALL_BYTES));
+    }
+
+    boolean isIdle() {
+        return idleIntervals >= IDLE_INTERVALS;
     }
 
     void collected(Duration cpu, long heapBytes) {
+        uncollectedWork = false;
         collectionCpu = cpu;
         settledBytes = heapBytes;
     }

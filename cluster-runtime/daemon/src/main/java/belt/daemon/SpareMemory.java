@@ -50,6 +50,8 @@ final class SpareMemory implements Runnable {
                     schedule.collected(processorTime().minus(now), runtime.totalMemory());
                 } else if (CollectionSchedule.isBusy(cpu) && used() > LARGE_BYTES) {
                     leaveRoom(true);
+                } else if (schedule.isIdle()) {
+                    leaveRoom(false);
                 }
                 before = processorTime();
             }

@@ -45,6 +45,15 @@ class CollectionScheduleTest {
     }
 
     @Test
+    void collectsAfterLightWorkOnceTheProcessHasBeenIdleForMinutes() {
+        collectionsWhileIdle(10, HEAP);
+        work(1);
+
+        assertThat(collectionsWhileIdle(100, HEAP)).isZero();
+        assertThat(collectionsWhileIdle(1_000, HEAP)).isEqualTo(1);
+    }
+
+    @Test
     void collectsASmallHeapEveryFiveMinutes() {
         assertThat(collectionsWhileIdle(300, 16 << 20)).isEqualTo(3);
     }
