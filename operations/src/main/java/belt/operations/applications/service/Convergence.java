@@ -336,17 +336,22 @@ public final class Convergence {
     private static boolean isUp(ServicePoll poll, ServiceSummary service) {
         return service.spec().replicated()
                 && (service.spec().update() == null || !isUpdating(service))
-                && poll.tasks().of(service).stream()
-                                        .filter(task ->
-                                                task.status().exited()
-                                                        || (task.running()
-                                                                && !task.stranded()
-                                                                && !task.desired().terminal()))
-                                        .map(TaskSummary::slot)
-                                        .distinct()
-                                        .count()
-                                + poll.tasks().sample(service).omittedRunning()
-                        >= service.spec().replicas();
+                && startedSlots(poll.tasks().sample(service)) >= service.spec().replicas();
+    }
+
+    /// A slot whose task has exited counts too, unless its replacement may be among the omitted tasks.
+    private static long startedSlots(TaskSummary.Sample sample) {
+        long omitted = sample.omittedRunning();
+        return omitted
+                + sample.tasks().stream()
+                        .filter(task ->
+                                (omitted == 0 && task.status().exited())
+                                        || (task.running()
+                                                && !task.stranded()
+                                                && !task.desired().terminal()))
+                        .map(TaskSummary::slot)
+                        .distinct()
+                        .count();
     }
 
     private static Duration monitor(ServiceSummary service) {
