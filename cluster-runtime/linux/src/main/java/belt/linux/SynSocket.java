@@ -38,6 +38,17 @@ public final class SynSocket implements AutoCloseable {
 
     /// @param from the address that the kernel chooses for this target, and any port of the range
     public void send(InetSocketAddress from, InetSocketAddress to, int sequence) {
+        send(from, to, sequence, SYN);
+    }
+
+    /// Aborts an attempt that got no answer, so that connection tracking forgets it on every machine that it reached.
+    ///
+    /// @param sequence as given to {@link #send}
+    public void abort(InetSocketAddress from, InetSocketAddress to, int sequence) {
+        send(from, to, sequence + 1, RESET);
+    }
+
+    private void send(InetSocketAddress from, InetSocketAddress to, int sequence, byte flags) {
         byte[] target = to.getAddress().getAddress();
         ByteBuffer summed = ByteBuffer.allocate(PSEUDO_HEADER_BYTES + HEADER_BYTES);
         summed.put(from.getAddress().getAddress())
@@ -48,7 +59,7 @@ public final class SynSocket implements AutoCloseable {
                 .putShort((short) to.getPort())
                 .putInt(sequence)
                 .putInt(0);
-        summed.put((byte) (HEADER_BYTES / 4 << 4)).put(SYN).putShort(Short.MAX_VALUE);
+        summed.put((byte) (HEADER_BYTES / 4 << 4)).put(flags).putShort(Short.MAX_VALUE);
         summed.putShort(RawSocket.checksum(summed, 0));
         socket.send(
                 ByteBuffer.allocate(HEADER_BYTES).put(0, summed, PSEUDO_HEADER_BYTES, HEADER_BYTES),

@@ -38,6 +38,8 @@ record Handshakes(String from, List<Target> targets) {
     /// @param udp whether it gets empty datagrams, which only a trace of the packet filter can follow
     record Target(Purpose purpose, InetSocketAddress address, boolean udp, String service) {}
 
+    private record Syn(InetSocketAddress from, InetSocketAddress to, int number) {}
+
     /// Runs in the calling thread's namespace.
     ///
     /// @param turn the number of this run. Connection tracking remembers an unanswered packet for two minutes, with the task that was chosen
@@ -57,6 +59,7 @@ record Handshakes(String from, List<Target> targets) {
             sources.add(findSource(target.address()));
         }
         var answers = new HashMap<Integer, Boolean>();
+        var sent = new ArrayList<Syn>();
         try (var socket = new SynSocket(Purpose.FIRST_PORT, Purpose.LAST_PORT)) {
             for (int round = 0; round < rounds; round++) {
                 for (int i = 0; i < targets.size(); i++) {
@@ -66,10 +69,13 @@ record Handshakes(String from, List<Target> targets) {
                         sendDatagram(port, target.address());
                     } else if (sources.get(i).isPresent()) {
                         InetAddress source = sources.get(i).orElseThrow();
-                        socket.send(
-                                new InetSocketAddress(source, port),
-                                target.address(),
-                                first + i * rounds + round);
+                        var syn =
+                                new Syn(
+                                        new InetSocketAddress(source, port),
+                                        target.address(),
+                                        i * rounds + round);
+                        socket.send(syn.from(), syn.to(), first + syn.number());
+                        sent.add(syn);
                     }
                 }
                 end.pause(pause);
@@ -85,6 +91,11 @@ record Handshakes(String from, List<Target> targets) {
                                                         each.sequence() - first, each.accepted()));
                                 return answers.size() >= due;
                             });
+            // The source ports repeat after eight runs, which can be sooner than connection
+            // tracking forgets them.
+            sent.stream()
+                    .filter(syn -> !answers.containsKey(syn.number()))
+                    .forEach(syn -> socket.abort(syn.from(), syn.to(), first + syn.number()));
         }
         return IntStream.range(0, targets.size()).mapToObj(i -> count(i, rounds, answers)).toList();
     }

@@ -71,7 +71,8 @@ class HandshakesIT {
 
     @Test
     void theNextRunDoesNotGoToATaskThatIsGone() throws InterruptedException {
-        for (int turn = 0; turn < 8; turn += 2) {
+        // The later turns use the source ports of the first ones again.
+        for (int turn = 0; turn < 12; turn += 2) {
             assertThat(probe(81, turn).answered()).isZero();
             assertThat(probe(82, turn + 1).answered()).isEqualTo(60);
         }
