@@ -44,6 +44,7 @@ record RequestVerdict(Diagnosis probed, List<RequestFailure> failures) {
                                 && (each.losesPackets()
                                         || each.repairable()
                                         || each == Cause.KERNEL_REFUSES
+                                        || each == Cause.ADDRESS_CONFLICT
                                         || each == Cause.INCONCLUSIVE));
     }
 

@@ -189,6 +189,9 @@ class WayCausesTest {
         assertThat(answers.diagnosis(silent).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.ADDRESS_CONFLICT);
+        assertThat(RequestVerdict.isWorthTesting(answers.diagnosis(silent)))
+                .as("requests might reach the wrong machine")
+                .isFalse();
     }
 
     @Test
