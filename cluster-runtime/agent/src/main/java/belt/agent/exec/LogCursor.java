@@ -12,12 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// A position in a {@link TaskLog} that survives its rotation. The cursor keeps its files open, so that they stay readable and their inode
 /// numbers stay unique. A slow reader misses only the files that were created and deleted between two calls of {@link #refresh}.
 final class LogCursor implements AutoCloseable {
-    private record OpenFile(Object inode, Lines lines) {}
+    /// @param initial whether it existed when the cursor started, so that older files were not missed
+    private record OpenFile(Object inode, Lines lines, boolean initial) {}
 
     private final TaskLog log;
 
     /// Oldest first. The last file stays open at its end, because it may grow.
     private final Deque<OpenFile> files = new ArrayDeque<>();
+
+    private boolean started;
+    private boolean atFirstLine = true;
+    private long rotation = -1;
+    private boolean gap;
 
     LogCursor(TaskLog log) {
         this.log = log;
@@ -33,6 +39,7 @@ final class LogCursor implements AutoCloseable {
             Object previous = findInode(log.previous());
             // A rotation between the two lookups makes them equal, or fails one of the opens.
             if (open(log.previous(), previous) && open(log.current(), current)) {
+                started = true;
                 return;
             }
         }
@@ -53,7 +60,7 @@ final class LogCursor implements AutoCloseable {
             lines.close();
             return false;
         }
-        files.addLast(new OpenFile(inode, lines));
+        files.addLast(new OpenFile(inode, lines, !started));
         return true;
     }
 
@@ -65,12 +72,26 @@ final class LogCursor implements AutoCloseable {
     byte @Nullable [] next() throws IOException {
         while (!files.isEmpty()) {
             byte[] line = files.getFirst().lines().next();
+            if (line != null && atFirstLine) {
+                long number = TaskLog.rotationOf(line);
+                gap |= !files.getFirst().initial() && number > rotation + 1;
+                rotation = number;
+                atFirstLine = false;
+            }
             if (line != null || files.size() == 1) {
                 return line;
             }
             files.removeFirst().lines().close();
+            atFirstLine = true;
         }
         return null;
+    }
+
+    /// Whether files were missed since the last call.
+    boolean takeGap() {
+        boolean missed = gap;
+        gap = false;
+        return missed;
     }
 
     /// Whether the log has grown since {@link #next} returned null.

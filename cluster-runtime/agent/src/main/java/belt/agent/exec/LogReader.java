@@ -2,9 +2,11 @@ package belt.agent.exec;
 
 import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.Deadline;
 import belt.engine.LogQuery;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,6 +16,10 @@ import java.util.function.BooleanSupplier;
 final class LogReader {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration A_WHILE = Duration.ofMinutes(1);
+    private static final Bytes GAP =
+            Bytes.of(
+                    "belt: lines were skipped, because the log was rotated before they could be sent"
+                            .getBytes(StandardCharsets.UTF_8));
 
     private final TaskLog log;
     private final BooleanSupplier ended;
@@ -68,6 +74,10 @@ final class LogReader {
             throws IOException, InterruptedException {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
             LogEntry entry = LogEntry.parse(line);
+            if (entry != null && lines.takeGap() && query.stderr()) {
+                var notice = new LogEntry(entry.at(), 'e', 0, GAP);
+                sink.line(notice.number(), notice.data(query.timestamps()));
+            }
             boolean mark = entry != null && entry.text().length() == 0 && entry.offset() == 0;
             if (entry == null || mark || !entry.wanted(query)) {
                 continue;

@@ -11,15 +11,21 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A process's log: the file `log`, and its rotated part `log.1`. Each line is `<time> <stream> <offset> <text>`: `o`
 /// and `e` for stdout and stderr, upper case if the line continues in the next entry; the offset is how much of the raw
 /// output was copied up to this line, so that nothing is copied twice after a crash.
+///
+/// A file that follows a rotation starts with the line `rotation <number>`, which tells a reader whether it has missed a file.
 final class TaskLog {
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'")
                     .withZone(ZoneOffset.UTC);
     private static final long MAX_BYTES = 10L << 20;
+    private static final Pattern HEADER = Pattern.compile("rotation (\\d{1,18})");
+    private static final int MAX_HEADER_BYTES = 27;
 
     private final Path folder;
 
@@ -38,13 +44,32 @@ final class TaskLog {
     /// Appends whole entries.
     void append(byte[] entries) throws IOException {
         if (Files.exists(current()) && Files.size(current()) > MAX_BYTES) {
-            Files.move(
-                    current(),
-                    previous(),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            rotate();
         }
         Files.write(current(), entries, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    void rotate() throws IOException {
+        long number;
+        try (var lines = new Lines(current())) {
+            byte[] first = lines.next();
+            number = first == null ? 0 : rotationOf(first);
+        }
+        Files.move(
+                current(),
+                previous(),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(current(), "rotation " + (number + 1) + "\n");
+    }
+
+    /// The number of rotations before the file that starts with a line.
+    static long rotationOf(byte[] firstLine) {
+        if (firstLine.length > MAX_HEADER_BYTES) {
+            return 0;
+        }
+        Matcher header = HEADER.matcher(new String(firstLine, StandardCharsets.US_ASCII));
+        return header.matches() ? Long.parseLong(header.group(1)) : 0;
     }
 
     /// Appends one entry.

@@ -42,7 +42,7 @@ class LogReaderTest {
     }
 
     private void rotate() throws IOException {
-        Files.move(log.current(), log.previous(), StandardCopyOption.REPLACE_EXISTING);
+        log.rotate();
     }
 
     /// Each rotation is preceded and followed by a line.
@@ -54,7 +54,10 @@ class LogReaderTest {
                 .read(
                         new LogQuery(follow, true, true, false, null, -1),
                         (_, data) -> {
-                            lines.add(new String(data, UTF_8).strip());
+                            lines.add(
+                                    new String(data, UTF_8)
+                                            .strip()
+                                            .replaceFirst("belt: lines were (skipped).*", "$1"));
                             if (lines.getLast().equals(stalledAt)) {
                                 rotateRepeatedly(rotations);
                                 ended.set(true);
@@ -81,7 +84,7 @@ class LogReaderTest {
         "1, 2, 1 2 3 4 5 6",
         "2, 1, 1 2 3 4",
         "2, 2, 1 2 3 4 5 6",
-        "2, 3, 1 2 3 6 7 8"
+        "2, 3, 1 2 3 skipped 6 7 8"
     })
     void aStalledFollowerGetsEveryLineThatStillExists(String stalledAt, int rotations, String lines)
             throws InterruptedException {
@@ -95,8 +98,28 @@ class LogReaderTest {
 
     @Test
     void readsALogWhoseRotationWasInterrupted() throws Exception {
-        rotate();
+        Files.move(log.current(), log.previous(), StandardCopyOption.REPLACE_EXISTING);
 
         assertThat(read(false, "", 0)).isEqualTo("2");
+    }
+
+    @Test
+    void filesThatWereDeletedBeforeTheReaderStartedAreNoGap() throws InterruptedException {
+        rotateRepeatedly(2);
+
+        assertThat(read(false, "", 0)).isEqualTo("4 5 6");
+    }
+
+    @Test
+    void aFollowerOfAnEmptyLogNoticesThatItMissedTheFirstFile() throws IOException {
+        log = new TaskLog(Files.createDirectory(folder.resolve("new")));
+        try (var cursor = new LogCursor(log)) {
+            cursor.refresh();
+            rotateRepeatedly(2);
+            cursor.refresh();
+
+            assertThat(cursor.next()).isNotNull();
+            assertThat(cursor.takeGap()).isTrue();
+        }
     }
 }
