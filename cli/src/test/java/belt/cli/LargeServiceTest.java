@@ -95,6 +95,10 @@ class LargeServiceTest {
                             "0 of 5300 tasks running",
                             "200 tasks pending: no suitable node",
                             "5100 older ones pending too");
+            run.belt(1, "logs", "web");
+            assertThat(run.err)
+                    .contains("5300 tasks in total have not been scheduled")
+                    .hasSizeLessThan(2_000);
             run.belt(0, "why", "web.7");
             assertThat(run.out).contains("web.7: pending", "1 task pending");
             forecastsTransferLittle(world);

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogsApi {
     private static final ApiVersion MULTIPLEXED_TYPE_SINCE = new ApiVersion(1, 42);
 
+    private static final int MAX_NAMED_TASKS = 10;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     private final LeaderGate gate;
@@ -146,13 +147,19 @@ public final class LogsApi {
             throws IOException, InterruptedException {
         Map<NodeId, List<TaskId>> byNode = new HashMap<>();
         List<String> missing = new ArrayList<>();
+        long unscheduled = 0;
         for (Task task : selection.tasks()) {
             NodeId node = task.nodeId();
             if (node == null) {
-                missing.add("task " + task.id() + " has not been scheduled");
+                if (++unscheduled <= MAX_NAMED_TASKS) {
+                    missing.add("task " + task.id() + " has not been scheduled");
+                }
             } else if (!task.state().before(TaskState.STARTING)) {
                 byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(task.id());
             }
+        }
+        if (unscheduled > MAX_NAMED_TASKS) {
+            missing.add("%d tasks in total have not been scheduled".formatted(unscheduled));
         }
 
         long number = source.open(byNode, missing, wanted, lines);
