@@ -42,6 +42,17 @@ class SwarmCommandsTest {
     }
 
     @Test
+    void aJoinThroughAStoppedManagerSuggestsAnyManager() {
+        try (var world = ServedWorld.in(folder, 1)) {
+            world.served().nodes().node("node1").stop();
+
+            world.run().belt(7, "swarm", "join", "--manager", "node1", "@all");
+
+            assertThat(world.run().err).contains("try:  belt join --manager @all");
+        }
+    }
+
+    @Test
     void aRotatedCaIsPrinted() {
         try (var world = ServedWorld.in(folder, 2)) {
             BeltRun run = world.run();

@@ -6,7 +6,10 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.client.ClientProblem;
+import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.ShellWords;
 import belt.operations.access.AccessWiring;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.membership.MembershipWiring;
@@ -76,14 +79,7 @@ final class Join implements Command {
                 .run(() -> {
                     Machine to = given.isPresent() ? given.get() : manager(clusterContext);
                     try (var _ = call.interrupts().during(again(call))) {
-                        List<Outcome<String>> outcomes =
-                                new MembershipWiring(clusterContext)
-                                        .joiner()
-                                        .join(
-                                                to,
-                                                machines,
-                                                call.has(manager),
-                                                each -> say(call, each));
+                        List<Outcome<String>> outcomes = join(call, clusterContext, to, machines);
                         OutcomeSummary.remember(clusterContext.cluster(), outcomes);
                         OutcomeSummary.require(outcomes, "did not join");
                         if (!call.has(noProbe)) {
@@ -92,6 +88,26 @@ final class Join implements Command {
                     }
                     call.out().next("belt node ls");
                 });
+    }
+
+    private List<Outcome<String>> join(
+            Call call, ClusterContext clusterContext, Machine to, List<Machine> machines)
+            throws InterruptedException {
+        try {
+            return new MembershipWiring(clusterContext)
+                    .joiner()
+                    .join(to, machines, call.has(manager), each -> say(call, each));
+        } catch (BeltException.Unreachable e) {
+            if (named && e.code() == ClientProblem.UNREACHABLE && e.remedy().isEmpty()) {
+                List<String> selectors = call.arguments().subList(1, call.arguments().size());
+                // This form of the command finds a manager that responds.
+                e.withRemedy(
+                        "belt join "
+                                + (call.has(manager) ? "--manager " : "")
+                                + ShellWords.join(selectors));
+            }
+            throw e;
+        }
     }
 
     private static void probe(ClusterContext clusterContext, List<Machine> joined)
