@@ -5,7 +5,9 @@ counters() {
     echo "== $1"
     ! grep -qs . /proc/net/ip_tables_names || iptables-legacy-save -c | grep -E '^[*]|DROP|REJECT'
 }
-probes="udp dport $data_port @th,96,24 0xffffff limit rate 100/second burst 100 packets meta nftrace set 1
+# Resets only clean up after probes, and firewalls drop those whose probe was lost.
+probes="tcp flags & (rst | ack) == rst accept
+    udp dport $data_port @th,96,24 0xffffff limit rate 100/second burst 100 packets meta nftrace set 1
     udp dport 51820-51821 limit rate 20/second meta nftrace set 1
     udp dport 7946 limit rate 50/second burst 50 packets meta nftrace set 1
     meta l4proto { tcp, udp } th sport $first_port-$last_port limit rate 200/second burst 200 packets meta nftrace set 1
