@@ -24,6 +24,7 @@ final class LogCursor implements AutoCloseable {
     private boolean atFirstLine = true;
     private long rotation = -1;
     private boolean gap;
+    private boolean olderFiles;
 
     LogCursor(TaskLog log) {
         this.log = log;
@@ -75,6 +76,7 @@ final class LogCursor implements AutoCloseable {
             if (line != null && atFirstLine) {
                 long number = TaskLog.rotationOf(line);
                 gap |= !files.getFirst().initial() && number > rotation + 1;
+                olderFiles |= rotation < 0 && number > 0;
                 rotation = number;
                 atFirstLine = false;
             }
@@ -88,9 +90,12 @@ final class LogCursor implements AutoCloseable {
     }
 
     /// Whether files were missed since the last call.
-    boolean takeGap() {
-        boolean missed = gap;
+    ///
+    /// @param fromBeginning whether files that were deleted before the cursor started count too
+    boolean takeGap(boolean fromBeginning) {
+        boolean missed = gap || (fromBeginning && olderFiles);
         gap = false;
+        olderFiles = false;
         return missed;
     }
 

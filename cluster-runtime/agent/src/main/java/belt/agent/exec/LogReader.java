@@ -8,6 +8,7 @@ import belt.engine.LogQuery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
@@ -74,7 +75,7 @@ final class LogReader {
             throws IOException, InterruptedException {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
             LogEntry entry = LogEntry.parse(line);
-            if (entry != null && lines.takeGap() && query.stderr()) {
+            if (entry != null && lines.takeGap(wantsEarlier(query, entry)) && query.stderr()) {
                 var notice = new LogEntry(entry.at(), 'e', 0, GAP);
                 sink.line(notice.number(), notice.data(query.timestamps()));
             }
@@ -91,6 +92,12 @@ final class LogReader {
                 }
             }
         }
+    }
+
+    /// A follower that reconnects asks for the lines since the last one that it received.
+    private static boolean wantsEarlier(LogQuery query, LogEntry entry) {
+        Instant since = query.since();
+        return since != null && query.tail() < 0 && since.isBefore(entry.at());
     }
 
     private static void flush(Deque<LogEntry> held, LogQuery query, LogQuery.Sink sink)

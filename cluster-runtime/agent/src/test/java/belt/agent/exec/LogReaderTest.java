@@ -119,7 +119,20 @@ class LogReaderTest {
             cursor.refresh();
 
             assertThat(cursor.next()).isNotNull();
-            assertThat(cursor.takeGap()).isTrue();
+            assertThat(cursor.takeGap(false)).isTrue();
         }
+    }
+
+    @Test
+    void aReaderThatResumesAtADeletedLineIsTold() throws InterruptedException {
+        rotateRepeatedly(2);
+        List<String> lines = new ArrayList<>();
+
+        new LogReader(log, () -> true)
+                .read(
+                        new LogQuery(true, true, true, false, Instant.EPOCH.minusSeconds(1), -1),
+                        (stream, data) -> lines.add(stream + ":" + new String(data, UTF_8)));
+
+        assertThat(lines).hasSize(4).first().asString().startsWith("2:belt: lines were skipped");
     }
 }
