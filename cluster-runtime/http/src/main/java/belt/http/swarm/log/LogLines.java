@@ -30,6 +30,7 @@ final class LogLines implements LogSource.Sink {
     private static final int WRITE_BYTES = 32 << 10;
     private static final int MAX_LINE_BYTES = 1 << 20;
     private static final int SYSTEM_ERROR = 3;
+    private static final int MAX_REASONS = 30;
 
     private record Origin(TaskId task, int stream) {}
 
@@ -209,7 +210,11 @@ final class LogLines implements LogSource.Sink {
             String text =
                     "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log"
                             + " stream. some logs could not be retrieved for the following reasons: "
-                            + String.join(", ", missing)
+                            + String.join(
+                                    ", ", missing.subList(0, Math.min(missing.size(), MAX_REASONS)))
+                            + (missing.size() > MAX_REASONS
+                                    ? ", and " + (missing.size() - MAX_REASONS) + " more"
+                                    : "")
                             + "\n";
             byte[] line = text.getBytes(StandardCharsets.UTF_8);
             keep(raw ? line : frame(SYSTEM_ERROR, line));

@@ -7,6 +7,7 @@ import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,13 @@ class LogLinesTest {
                 .startsWith("\3\0\0\0")
                 .contains("warning: incomplete log stream.")
                 .endsWith("node x is not available\n");
+    }
+
+    @Test
+    void thousandsOfMissingNodesMakeAShortError() throws Exception {
+        LogLines lines = new LogLines(SERVICE, false, false, false);
+        lines.end(Collections.nCopies(3_000, "node x is not available"));
+        assertThat(copy(lines)).hasSizeLessThan(1_000).endsWith(", and 2970 more\n");
     }
 
     @Test
