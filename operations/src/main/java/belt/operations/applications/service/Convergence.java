@@ -336,16 +336,17 @@ public final class Convergence {
     private static boolean isUp(ServicePoll poll, ServiceSummary service) {
         return service.spec().replicated()
                 && (service.spec().update() == null || !isUpdating(service))
-                && startedSlots(poll.tasks().sample(service)) >= service.spec().replicas();
+                && startedSlots(service, poll.tasks().sample(service)) >= service.spec().replicas();
     }
 
     /// A slot whose task has exited counts too, unless its replacement may be among the omitted tasks.
-    private static long startedSlots(TaskSummary.Sample sample) {
+    private static long startedSlots(ServiceSummary service, TaskSummary.Sample sample) {
         long omitted = sample.omittedRunning();
+        boolean countExited = omitted == 0 || service.spec().task().restart().isNever();
         return omitted
                 + sample.tasks().stream()
                         .filter(task ->
-                                (omitted == 0 && task.status().exited())
+                                (countExited && task.status().exited())
                                         || (task.running()
                                                 && !task.stranded()
                                                 && !task.desired().terminal()))
