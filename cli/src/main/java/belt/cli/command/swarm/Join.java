@@ -104,6 +104,7 @@ final class Join implements Command {
                 e.withRemedy(
                         "belt join "
                                 + (call.has(manager) ? "--manager " : "")
+                                + (call.has(noProbe) ? "--no-probe " : "")
                                 + ShellWords.join(selectors));
             }
             throw e;
