@@ -110,11 +110,9 @@ class LargeServiceTest {
     private static void pagesAServiceThatHasMoreTasksThanItsSizeSuggests(
             ClusterClient api, ServiceSummary web) throws IOException {
         String json =
-                "{\"ID\":\"%s\",\"Spec\":{\"Name\":\"web\",\"Mode\":{\"Replicated\":{\"Replicas\":1}}}}";
-        var shrunk =
-                ServiceSummary.of(
-                        JsonObject.parse(
-                                json.formatted(web.id()).getBytes(StandardCharsets.UTF_8)));
+                "{\"ID\":\"%s\",\"Spec\":{\"Name\":\"web\",\"Mode\":{\"Replicated\":{\"Replicas\":1}}}}"
+                        .formatted(web.id());
+        var shrunk = ServiceSummary.of(JsonObject.parse(json.getBytes(StandardCharsets.UTF_8)));
         var slots = new ArrayList<Long>();
         for (List<TaskSummary> page : api.tasks().pages(shrunk, Map.of())) {
             assertThat(page).hasSizeLessThanOrEqualTo(ServiceSummary.MAX_LISTED_TASKS);
