@@ -39,6 +39,9 @@ record DropOutput(String node, Map<String, List<String>> sections) {
     /// A counter says nothing about the packets, and a few may be anybody's.
     private static final int MIN_COUNTED = 3;
 
+    /// Such a rule counts the resets that follow probes which were lost elsewhere.
+    private static final Pattern DROPS_INVALID = Pattern.compile("(?<!!) --(ct)?state INVALID ");
+
     static DropOutput parse(String node, String output) {
         var sections = new HashMap<String, List<String>>();
         var lines = new ArrayList<String>();
@@ -169,7 +172,7 @@ record DropOutput(String node, Map<String, List<String>> sections) {
             Matcher policy = COUNTED_POLICY.matcher(line);
             if (line.startsWith("*")) {
                 table = line.substring(1);
-            } else if (rule.matches()) {
+            } else if (rule.matches() && !DROPS_INVALID.matcher(line).find()) {
                 counters.merge(
                         legacy(table, rule.group(2), rule.group(3)),
                         Long.parseLong(rule.group(1)),

@@ -166,6 +166,24 @@ class WayCausesTest {
     }
 
     @Test
+    void aLegacyRuleForInvalidPacketsIsNotBlamed() {
+        String rules =
+                """
+                == %s
+                *filter
+                [%2$d:0] -A INPUT -m conntrack --ctstate INVALID -j DROP
+                [%2$d:0] -A INPUT -m state --state INVALID -j DROP
+                [%2$d:0] -A FORWARD -m conntrack --ctstate INVALID,NEW -j DROP
+                """;
+        var output =
+                DropOutput.parse(
+                        "node3", rules.formatted("before", 10) + rules.formatted("after", 400));
+        assertThat(output.rules(4789))
+                .extracting(DropRule::text)
+                .containsExactly("-m conntrack --ctstate INVALID,NEW -j DROP");
+    }
+
+    @Test
     void silentNamesAndVirtualAddressesAreFound() {
         answers.node(3).attempts.add(new Attempt("names", "shop", "web", "", 2, 0, 0));
         only(Cause.NAMES_FAIL, "node3");
