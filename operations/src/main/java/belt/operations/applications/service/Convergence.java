@@ -9,9 +9,12 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.model.RestartCondition;
+import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.UpdateConfig;
 import belt.model.UpdateStatus;
+import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -36,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
 public final class Convergence {
 
-    /// How long the controller of groups may take to begin with machines for tasks that find no node.
-    private static final Duration CONTROLLER = Duration.ofSeconds(15);
+    /// How long the autoscaler may take to react to pending tasks: its longest pause, and as long again to start and decide.
+    private static final Duration CONTROLLER = GroupStatus.BEAT.multipliedBy(2);
 
     private static final Duration MAX_QUICK_START = Duration.ofSeconds(1);
 
@@ -310,12 +313,20 @@ public final class Convergence {
 
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = clock.instant();
-            GroupStatus status = StoredGroups.of(client).visibleStatus();
+            StoredGroups groups = StoredGroups.of(client);
+            GroupStatus status = groups.visibleStatus();
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }
-            return status.runs(now) && now.isBefore(controllerSeen.plus(CONTROLLER));
+            return autoscalerMayReact(groups.visiblePolicy(), status, controllerSeen, now);
         }
+    }
+
+    /// An autoscaler that runs as a service may have been deployed just now, and may not have written a status yet.
+    static boolean autoscalerMayReact(
+            GroupPolicy policy, GroupStatus status, Instant idleSince, Instant now) {
+        return (status.runs(now) || policy.controller() == GroupPolicy.Controller.SERVICE)
+                && now.isBefore(idleSince.plus(CONTROLLER));
     }
 
     /// Since when the service has been complete without interruption.
@@ -336,13 +347,17 @@ public final class Convergence {
     private static boolean isUp(ServicePoll poll, ServiceSummary service) {
         return service.spec().replicated()
                 && (service.spec().update() == null || !isUpdating(service))
-                && startedSlots(service, poll.tasks().sample(service)) >= service.spec().replicas();
+                && startedSlots(service.spec(), poll.tasks().sample(service))
+                        >= service.spec().replicas();
     }
 
     /// A slot whose task has exited counts too, unless its replacement may be among the omitted tasks.
-    private static long startedSlots(ServiceSummary service, TaskSummary.Sample sample) {
+    static long startedSlots(ServiceSpec spec, TaskSummary.Sample sample) {
         long omitted = sample.omittedRunning();
-        boolean countExited = omitted == 0 || service.spec().task().restart().isNever();
+        boolean countExited =
+                omitted == 0
+                        || spec.task().restart().isNever()
+                        || TaskOption.FINAL_EXIT.isSet(spec.container());
         return omitted
                 + sample.tasks().stream()
                         .filter(task ->
