@@ -12,10 +12,13 @@ import belt.api.Message;
 import belt.api.NetworkMessage;
 import belt.api.NetworkMessage.Subscribed;
 import belt.api.SessionMessage;
+import belt.api.VolumeMessage.ListVolumes;
+import belt.api.VolumeMessage.VolumeList;
 import belt.core.Secret;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Platform;
 import belt.model.Resources;
 import belt.pki.CertificateRequest;
@@ -206,6 +209,8 @@ final class SimulatedNodes implements AutoCloseable {
                                     public void received(Message message) {
                                         if (message instanceof Subscribed reply) {
                                             lookups.received(reply);
+                                        } else if (message instanceof ListVolumes(long number)) {
+                                            leader.accept(new VolumeList(number, NodeVolumes.NONE));
                                         }
                                     }
                                 },
@@ -272,6 +277,11 @@ final class SimulatedNodes implements AutoCloseable {
                         NodeDescription.NETWORKS,
                         NodeDescription.LOOKUPS,
                         NodeDescription.SUBSCRIPTIONS);
+    }
+
+    /// Nodes that join from now on report that they hold no data.
+    void withVolumeReports() {
+        features = List.of(NodeDescription.VOLUMES);
     }
 
     SimulatedCalls.Counters traffic() {
