@@ -1,6 +1,7 @@
 package belt.linux;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +12,14 @@ import java.util.stream.Collectors;
 /// A process that keeps a listening Unix socket open while its daemon restarts. Clients wait in the socket's queue
 /// meanwhile, and bind mounts of the socket in containers stay valid.
 ///
-/// @param process has the socket as its standard input
+/// @param process was started with the socket as its standard input, and has no other socket
 public record SocketHolder(ProcessId process) {
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
     private static final Object STANDARD_INPUT = new Object();
+    private static final int MAX_ATTEMPTS = 20;
+
+    /// `EBADF`
+    private static final int BAD_DESCRIPTOR = 9;
 
     /// Starts a program with one of this process's listening sockets as its standard input.
     ///
@@ -53,7 +58,7 @@ public record SocketHolder(ProcessId process) {
         int ours = descriptorOf(bound);
         int holder = check("pidfd_open", Descriptors.ofProcess(process.pid()));
         try {
-            int held = check("pidfd_getfd", Descriptors.takeFrom(holder, 0));
+            int held = takeSocket(holder);
             try {
                 check("dup3", Descriptors.copy(held, ours, Descriptors.CLOSE_ON_EXEC));
             } finally {
@@ -62,6 +67,35 @@ public record SocketHolder(ProcessId process) {
         } finally {
             Native.close(holder);
         }
+    }
+
+    /// A shell moves its standard input to another descriptor while it runs a command with redirected input, so the socket has no
+    /// fixed number, and it can move between the listing and the copy.
+    private int takeSocket(int holder) throws IOException {
+        Path descriptors = Path.of("/proc/" + process.pid() + "/fd");
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(descriptors)) {
+                for (Path each : all) {
+                    int taken = Descriptors.takeFrom(holder, numberOf(each));
+                    if (taken == -BAD_DESCRIPTOR) {
+                        continue;
+                    }
+                    check("pidfd_getfd", taken);
+                    if (targetOf(DESCRIPTORS.resolve(Integer.toString(taken)))
+                            .startsWith("socket:")) {
+                        return taken;
+                    }
+                    Native.close(taken);
+                }
+            } catch (DirectoryIteratorException e) {
+                throw new IOException("cannot list " + descriptors, e);
+            }
+        }
+        throw new IOException("process " + process.pid() + " holds no socket");
+    }
+
+    private static int numberOf(Path descriptor) {
+        return Integer.parseInt(descriptor.getFileName().toString());
     }
 
     private static int check(String call, int result) throws IOException {
@@ -80,7 +114,7 @@ public record SocketHolder(ProcessId process) {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(DESCRIPTORS)) {
             for (Path each : all) {
                 if (targets.contains(targetOf(each))) {
-                    return Integer.parseInt(each.getFileName().toString());
+                    return numberOf(each);
                 }
             }
         }

@@ -3,7 +3,9 @@ package belt.linux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.core.Deadline;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -12,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +54,59 @@ class SocketHolderTest {
             }
         } finally {
             assertThat(holder.process().signal(9)).isTrue();
+        }
+    }
+
+    @Test
+    void findsTheSocketWhileTheHolderHasRedirectedItsInput() throws Exception {
+        Path shared = folder.resolve("shared");
+        SocketHolder holder = holderWithoutInput(shared, "exec sleep 60 9<&0 </dev/null");
+        Path own = folder.resolve("own");
+        try (var _ = connect(shared);
+                var second = listen(own)) {
+            holder.takeOver(own);
+            try (SocketChannel accepted = second.accept()) {
+                assertThat(accepted.getLocalAddress())
+                        .isEqualTo(UnixDomainSocketAddress.of(shared));
+            }
+        } finally {
+            assertThat(holder.process().signal(9)).isTrue();
+        }
+    }
+
+    @Test
+    void keepsItsOwnSocketIfTheHolderHasNone() throws Exception {
+        SocketHolder holder =
+                holderWithoutInput(folder.resolve("shared"), "exec sleep 60 </dev/null");
+        Path own = folder.resolve("own");
+        try (var second = listen(own);
+                var _ = connect(own)) {
+            assertThatThrownBy(() -> holder.takeOver(own)).hasMessageEndingWith("holds no socket");
+            try (SocketChannel accepted = second.accept()) {
+                assertThat(accepted.isConnected()).isTrue();
+            }
+        } finally {
+            assertThat(holder.process().signal(9)).isTrue();
+        }
+    }
+
+    private static SocketHolder holderWithoutInput(Path shared, String script) throws Exception {
+        try (var _ = listen(shared)) {
+            SocketHolder holder = SocketHolder.start(shared, List.of("sh", "-c", script));
+            Path name = Path.of("/proc/" + holder.process().pid() + "/comm");
+            assertThat(
+                            Deadline.in(Duration.ofSeconds(30))
+                                    .await(Duration.ofMillis(5), () -> isSleep(name)))
+                    .isTrue();
+            return holder;
+        }
+    }
+
+    private static boolean isSleep(Path name) {
+        try {
+            return Files.readString(name).strip().equals("sleep");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
