@@ -7,16 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// A process that keeps a listening Unix socket open while its daemon restarts. Clients wait in the socket's queue
 /// meanwhile, and bind mounts of the socket in containers stay valid.
 ///
-/// @param process was started with the socket as its standard input, and has no other socket
+/// @param process was started with the socket as its standard input, and listens on no other socket
 public record SocketHolder(ProcessId process) {
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
     private static final Object STANDARD_INPUT = new Object();
     private static final int MAX_ATTEMPTS = 20;
+
+    /// The protocol and flags of a listening socket in `/proc/net/unix`.
+    private static final String LISTENING = " 00000000 00010000 ";
 
     /// `EBADF`
     private static final int BAD_DESCRIPTOR = 9;
@@ -70,9 +74,10 @@ public record SocketHolder(ProcessId process) {
     }
 
     /// A shell moves its standard input to another descriptor while it runs a command with redirected input, so the socket has no
-    /// fixed number, and it can move between the listing and the copy.
+    /// fixed number, and it can move between the listing and the copy. The shell may also be connected to a name service.
     private int takeSocket(int holder) throws IOException {
         Path descriptors = Path.of("/proc/" + process.pid() + "/fd");
+        Set<String> listening = sockets(line -> line.contains(LISTENING));
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try (DirectoryStream<Path> all = Files.newDirectoryStream(descriptors)) {
                 for (Path each : all) {
@@ -81,8 +86,8 @@ public record SocketHolder(ProcessId process) {
                         continue;
                     }
                     check("pidfd_getfd", taken);
-                    if (targetOf(DESCRIPTORS.resolve(Integer.toString(taken)))
-                            .startsWith("socket:")) {
+                    if (listening.contains(
+                            targetOf(DESCRIPTORS.resolve(Integer.toString(taken))))) {
                         return taken;
                     }
                     Native.close(taken);
@@ -91,7 +96,7 @@ public record SocketHolder(ProcessId process) {
                 throw new IOException("cannot list " + descriptors, e);
             }
         }
-        throw new IOException("process " + process.pid() + " holds no socket");
+        throw new IOException("process " + process.pid() + " holds no listening socket");
     }
 
     private static int numberOf(Path descriptor) {
@@ -107,7 +112,7 @@ public record SocketHolder(ProcessId process) {
 
     /// Another process may hold a socket that was bound to the same path earlier.
     private static int descriptorOf(Path bound) throws IOException {
-        Set<String> targets = socketsAt(bound);
+        Set<String> targets = sockets(line -> line.endsWith(" " + bound));
         if (targets.isEmpty()) {
             throw new IOException("no process is listening on " + bound);
         }
@@ -130,9 +135,9 @@ public record SocketHolder(ProcessId process) {
     }
 
     /// `/proc/net/unix` has one line per socket: number, references, protocol, flags, type, state, inode, path.
-    private static Set<String> socketsAt(Path bound) throws IOException {
+    private static Set<String> sockets(Predicate<String> wanted) throws IOException {
         return Files.readAllLines(Path.of("/proc/net/unix")).stream()
-                .filter(line -> line.endsWith(" " + bound))
+                .filter(wanted)
                 .map(line -> "socket:[" + line.strip().split("\\s+")[6] + "]")
                 .collect(Collectors.toSet());
     }

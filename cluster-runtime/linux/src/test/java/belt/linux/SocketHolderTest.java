@@ -58,9 +58,10 @@ class SocketHolderTest {
     }
 
     @Test
-    void findsTheSocketWhileTheHolderHasRedirectedItsInput() throws Exception {
+    void findsTheListeningSocketAmongTheHoldersDescriptors() throws Exception {
         Path shared = folder.resolve("shared");
-        SocketHolder holder = holderWithoutInput(shared, "exec sleep 60 9<&0 </dev/null");
+        SocketHolder holder =
+                holderWithoutInput(shared, "exec sleep 60 9<&0 </dev/null 3<>/dev/udp/127.0.0.1/9");
         Path own = folder.resolve("own");
         try (var _ = connect(shared);
                 var second = listen(own)) {
@@ -81,7 +82,8 @@ class SocketHolderTest {
         Path own = folder.resolve("own");
         try (var second = listen(own);
                 var _ = connect(own)) {
-            assertThatThrownBy(() -> holder.takeOver(own)).hasMessageEndingWith("holds no socket");
+            assertThatThrownBy(() -> holder.takeOver(own))
+                    .hasMessageEndingWith("holds no listening socket");
             try (SocketChannel accepted = second.accept()) {
                 assertThat(accepted.isConnected()).isTrue();
             }
@@ -92,7 +94,7 @@ class SocketHolderTest {
 
     private static SocketHolder holderWithoutInput(Path shared, String script) throws Exception {
         try (var _ = listen(shared)) {
-            SocketHolder holder = SocketHolder.start(shared, List.of("sh", "-c", script));
+            SocketHolder holder = SocketHolder.start(shared, List.of("bash", "-c", script));
             Path name = Path.of("/proc/" + holder.process().pid() + "/comm");
             assertThat(
                             Deadline.in(Duration.ofSeconds(30))
