@@ -82,7 +82,9 @@ final class ComposeGenerator {
                     "-- %s/app.conf %s\none\n".formatted(name, pick(List.of("644", "600", "755"))));
             compose.append(("@:\n" + service(name, port++).indent(2)).indent(2).replace("@", name));
         }
-        return new ComposeProject("seed" + seed, text.append(files).append(compose).toString());
+        // Container names are unique per engine, and several projects run at once.
+        String project = text.append(files).append(compose).toString();
+        return new ComposeProject("seed" + seed, project.replace("-alias", "-alias" + seed));
     }
 
     private String service(String name, int port) {
