@@ -69,6 +69,9 @@ class ContainerdImagesIT {
                     .contains("1 of 2 layers were missing")
                     .doesNotContain(
                             "is read through the engine's API", "verified and with all layers");
+            // Saved releases would protect the first two images.
+            sh.ok("belt stack rm -y shop");
+            deploy("three");
             collect();
         } finally {
             sh.run("belt rm -y --accept-risk data-loss,lose-quorum @all");
@@ -106,7 +109,7 @@ class ContainerdImagesIT {
         sh.await("belt --host node2 docker image ls -q 127.0.0.1:5000/public | wc -l", "0");
         assertThat(sh.ssh("node2", "docker image ls")).contains("only-here", "unpushed");
         assertThat(sh.ssh("node2", "docker image ls -q belt.internal/shop_web").lines())
-                .as("the current and the previous image")
-                .hasSize(2);
+                .as("the current image")
+                .hasSize(1);
     }
 }

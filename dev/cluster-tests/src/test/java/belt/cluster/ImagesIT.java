@@ -101,16 +101,26 @@ class ImagesIT extends SharedCluster {
                         sh.ok(
                                 "belt docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' shop_web"))
                 .matches("belt.internal/shop_web:\\w+@sha256:\\w{64}");
+        String first = currentImage();
         anUnchangedSourceBuildsAndRestartsNothing();
         aChangedFileSendsOnlyItsLayer();
+        String second = currentImage();
         assertThat(log("node1")).doesNotContain("read through the engine's API");
         aFailingBuildShowsItsLastLines();
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
         aPublicImageIsPulledOnce();
         aSiblingsImageIsABase();
+        // With this deployment and the next three, the second image is the oldest in a saved
+        // release.
+        deploy("sed -i 's/stop_signal: SIGKILL/&\\n    labels: {tier: web}/' compose.yaml");
         aPushedImageIsABase();
-        aFullDiskLosesOnlyUnusedImages();
+        aFullDiskLosesOnlyUnusedImages(first, second);
+    }
+
+    private String currentImage() {
+        return sh.ok(
+                "belt docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' shop_web | grep -o 'sha256:\\w*'");
     }
 
     private void anUnchangedSourceBuildsAndRestartsNothing() {
@@ -233,7 +243,8 @@ class ImagesIT extends SharedCluster {
         assertThat(sh.fails(1, "belt image pull 127.0.0.1:5000/public:3")).contains("not found");
     }
 
-    private void aFullDiskLosesOnlyUnusedImages() throws InterruptedException {
+    private void aFullDiskLosesOnlyUnusedImages(String unused, String saved)
+            throws InterruptedException {
         String specs =
                 sh.ok(
                         "belt docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}} {{.PreviousSpec.TaskTemplate.ContainerSpec.Image}}' shop_web | grep -o 'sha256:\\w*' | sort");
@@ -244,14 +255,16 @@ class ImagesIT extends SharedCluster {
                 set -e
                 tar -c /etc/hostname | docker import - mine
                 docker container prune -f; docker pull 127.0.0.1:5000/public:2
-                cp -a %1$s /srv/images; mount -t tmpfs -o size=200m tmpfs %1$s; cp -a /srv/images/. %1$s
-                fallocate -l 150m %1$s/filler
+                cp -a %1$s /srv/images; mount -t tmpfs -o size=600m tmpfs %1$s; cp -a /srv/images/. %1$s
+                fallocate -l $(($(df -m --output=avail %1$s | tail -n 1) - 20))m %1$s/filler
                 """
                         .formatted(STORE));
         String ids = "belt --host node1 docker image ls -q --no-trunc";
-        sh.await(
-                ids + " belt.internal/shop_web | sort -u;" + ids + " 127.0.0.1:5000/public:2",
-                specs);
+        sh.await(ids + " 127.0.0.1:5000/public:2 | wc -l", "0");
+        sh.await(ids + " | grep -c " + unused + " || true", "0");
+        assertThat(sh.ok(ids + " belt.internal/shop_web").lines())
+                .containsAll(specs.lines().toList())
+                .contains(saved);
         assertThat(sh.ok(ids + " mine")).as("imported by hand").isNotEmpty();
         assertThat(log("node1")).contains("it is unused, and the disk is");
 
