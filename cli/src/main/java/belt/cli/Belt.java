@@ -8,7 +8,6 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
-import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.command.Values;
@@ -304,11 +303,13 @@ public final class Belt {
 
     /// Otherwise `belt apply` would print the steps and succeed without executing them.
     private static void rejectSavedDryRun(Call call) {
-        if (PlanReview.CURRENT.isBound() && call.given(Globals.DRY_RUN) && call.planning()) {
+        if (PlanInputs.isForSavedPlan()
+                && call.given(Globals.DRY_RUN)
+                && call.has(Globals.DRY_RUN)) {
             throw new BeltException.InvalidInput(
                             CliProblem.BAD_ARGUMENTS,
-                            "cannot apply the plan: its command includes --dry-run")
-                    .withDetail("nothing was changed; save the plan again without --dry-run")
+                            "the command of a saved plan cannot include --dry-run")
+                    .withDetail("nothing was changed; save the plan without --dry-run")
                     .withRemedy("belt plan --help");
         }
     }

@@ -46,10 +46,18 @@ public final class PlanInputs {
     private final Map<Path, String> fileDigests = new HashMap<>();
     private final Set<Path> sources = new LinkedHashSet<>();
     private final Path planFile;
+    private final boolean saved;
 
     /// @param planFile is no input, even if a word of the command names it
-    public PlanInputs(Path planFile) {
+    /// @param saved whether the plan is being saved or applied, as opposed to only printed
+    public PlanInputs(Path planFile, boolean saved) {
         this.planFile = planFile;
+        this.saved = saved;
+    }
+
+    /// Whether the current command runs for a plan that is being saved or applied.
+    public static boolean isForSavedPlan() {
+        return CURRENT.isBound() && CURRENT.get().saved;
     }
 
     /// Binds a plan that is being saved or applied to a value; has no effect otherwise.

@@ -38,8 +38,8 @@ final class Apply implements Command {
                         "belt apply big.plan",
                         "apply a plan from belt plan --save big.plan COMMAND")
                 .note(
-                        "This command prompts only for risks that require --accept-risk. If the plan is out of"
-                                + " date, it changes nothing and exits with code 6.")
+                        "This command prompts only for risks that require --accept-risk. If"
+                                + " the plan is out of date, the command changes nothing and exits with code 6.")
                 .unrecorded();
     }
 
@@ -47,7 +47,7 @@ final class Apply implements Command {
     public int run(Call call) throws InterruptedException {
         Path file = call.io().path(call.argument(0));
         SavedPlan plan = SavedPlan.read(file);
-        var inputs = new PlanInputs(file);
+        var inputs = new PlanInputs(file, true);
         requireItsCluster(call, plan);
         Optional<Spec> command = specs.apply(plan.words());
         var check =

@@ -54,7 +54,7 @@ final class PlanCommand implements Command {
         }
         String cluster = call.find(Globals.CONTEXT).or(() -> call.workspace().active()).orElse("");
         Path file = call.io().path(call.find(save).orElse(""));
-        var inputs = new PlanInputs(file);
+        var inputs = new PlanInputs(file, kept);
         Planner.Result result = planner.plan(command, call.io(), cluster, inputs);
         result.print(call.out());
         if (!result.made()) {
