@@ -14,7 +14,9 @@ final class AccountRm implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "account rm", "Remove saved provider accounts")
                 .arguments("NAME…")
-                .example("belt account rm work", "remove it locally; the provider is not affected");
+                .example(
+                        "belt account rm work",
+                        "remove the saved account; the account at the provider is not affected");
     }
 
     @Override

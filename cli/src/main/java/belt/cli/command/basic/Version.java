@@ -21,14 +21,16 @@ final class Version implements Command {
                         Spec.Group.BELT,
                         "version",
                         "Print the version of belt and of its Java runtime")
-                .example("belt version", "version 0.3.0+1a2b3c4d, java 25.0.3")
+                .example(
+                        "belt version",
+                        "print the versions, such as 0.3.0+1a2b3c4d and Java 25.0.3")
                 .example("belt version -o json", "print JSON")
                 .example(
                         "belt version --nodes",
                         "show each node's beltd, Docker Engine and kernel versions")
                 .options(nodes)
                 .note(
-                        "The part after + is the commit that was built, with the suffix .changed if there were"
+                        "The part after + is the commit that belt was built from, with the suffix .changed if there were"
                                 + " uncommitted changes. -o name omits this part. With --nodes, the exit code is 9 if a node does not respond.")
                 .unrecorded();
     }

@@ -44,7 +44,7 @@ final class BenchRun implements Command {
                         "also measure how long a failover blocks writes")
                 .note(
                         "You can benchmark a cluster that is in use. The benchmark starts ten idle processes per"
-                                + " node, up to 200 in total, and then removes them. The connect result is the time to open"
+                                + " node, up to 200 in total, and then removes them. The result labeled connect is the time it takes to open"
                                 + " a TCP connection between nodes.");
     }
 

@@ -37,7 +37,7 @@ final class CertRenew implements Command {
                         "belt cert renew node1",
                         "renew node1's certificate regardless of its expiration date")
                 .note(
-                        "Node certificates are installed over SSH, so renewal works even if they have all expired."
+                        "Node certificates are installed over SSH, so renewal works even if every node's certificate has expired."
                                 + " Tasks keep running, and the cluster's CA does not change.");
     }
 

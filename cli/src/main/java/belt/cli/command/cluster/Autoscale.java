@@ -29,7 +29,7 @@ final class Autoscale implements Command {
                 .example("belt cluster autoscale", "run until Ctrl-C, printing each decision")
                 .example("belt cluster autoscale --plan", "preview the next scaling actions")
                 .note(
-                        "The autoscaler keeps each group applied by belt up between its min and max size. It"
+                        "The autoscaler keeps each worker group that belt up has applied between its minimum and maximum size. It"
                                 + " replaces failed workers, adds machines when tasks are waiting for capacity, and removes"
                                 + " unneeded machines. See belt help autoscale.");
     }

@@ -21,7 +21,9 @@ final class ClusterResume implements Command {
                         "cluster resume",
                         "Resume jobs, backups and autoscaling in a trial cluster")
                 .example("belt cluster resume --plan", "list the suspended activities")
-                .example("belt cluster resume", "resume when this cluster replaces the original")
+                .example(
+                        "belt cluster resume",
+                        "resume them once this cluster has replaced the original")
                 .note(
                         "The jobs, backups and autoscaler use the original cluster's secrets, repositories and"
                                 + " cloud account. A job that missed its schedule runs once immediately.");

@@ -32,7 +32,7 @@ final class ClusterRm implements Command {
                 .options(force)
                 .example(
                         "belt cluster rm demo",
-                        "remove the cluster directory and the cloud SSH key, firewall and tags")
+                        "remove the cluster directory and the cluster's SSH key, firewall and tags at the provider")
                 .example("belt cluster rm demo --plan", "check whether the cluster can be removed")
                 .note(
                         "Remove the machines first with belt rm @all. To remove a cluster together with its"

@@ -49,7 +49,7 @@ final class ComposeDown implements Command {
                         .example(
                                 "belt compose down -v -y --accept-risk data-loss",
                                 "also delete the volumes, without prompting")
-                        .note("External volumes and the data of bind mounts are never deleted.");
+                        .note("External volumes and the data in bind mounts are never deleted.");
         return project.addTo(spec);
     }
 

@@ -34,7 +34,7 @@ final class ComposeRestart implements Command {
                         .example("belt compose restart", "restart all services")
                         .example("belt compose restart web", "restart one service")
                         .note(
-                                "The containers are replaced, so only data in volumes is kept. Edited files, including bind-mounted ones, take effect with belt compose up.");
+                                "The containers are replaced, so only data in volumes is kept. To apply changes to files, including bind-mounted files, run belt compose up.");
         return project.addTo(spec);
     }
 

@@ -45,7 +45,7 @@ final class Events implements Command {
 
     private final Opt<String> since =
             Opt.text("--since", "TIME")
-                    .help("show events since a timestamp, or a duration such as 10m");
+                    .help("show events since a timestamp or a relative time such as 10m");
     private final Opt<String> until =
             Opt.text("--until", "TIME").help("stop at this time; 0s means now");
 

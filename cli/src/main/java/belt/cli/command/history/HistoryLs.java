@@ -44,9 +44,9 @@ final class HistoryLs implements Command {
                 .example("belt undo 12", "revert change 12")
                 .example("belt history -o json", "include the specs before and after each change")
                 .note(
-                        "The managers keep the last 200 changes to services, nodes, networks, secrets, configs and"
-                                + " cluster settings from any client. The history also records operator changes, backups and"
-                                + " temporary access to the cluster's keys.")
+                        "The managers keep the last 200 changes that any client"
+                                + " made to services, nodes, networks, secrets, configs and cluster settings. The history also records backups, changes to operator certificates, and"
+                                + " each time the cluster's keys are sent to a client.")
                 .unrecorded();
     }
 

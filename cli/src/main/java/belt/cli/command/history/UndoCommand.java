@@ -44,7 +44,7 @@ final class UndoCommand implements Command {
                 .example("belt undo", "revert the latest change after confirmation")
                 .example("belt undo --plan 12", "preview reverting change 12 from belt history")
                 .note(
-                        "You cannot undo a change if the object has been modified since (exit code 6). Removed"
+                        "You cannot undo a change if the object was modified after that change (exit code 6). Removed"
                                 + " nodes, secrets and configs cannot be restored (exit code 10). To undo another operator's"
                                 + " change with -y, specify its number. Undoing a deployment is equivalent to belt stack rollback.");
     }

@@ -32,7 +32,7 @@ final class ImagePull implements Command {
                         "belt image pull nginx:1.27",
                         "make it available as belt.internal/nginx:1.27")
                 .note(
-                        "One manager pulls the image for its own CPU architecture. The other nodes then download it from each other.");
+                        "One manager pulls the variant of the image that matches its own CPU architecture. The other nodes then download it from each other.");
     }
 
     @Override

@@ -29,7 +29,7 @@ final class InventoryCommand implements Command {
                 .example("belt inventory --list", "print groups, addresses and key paths as JSON")
                 .example("belt inventory --host web1", "print the variables for one machine")
                 .note(
-                        "To use this as a dynamic inventory, create an executable shell script that runs exec belt"
+                        "To use this command as a dynamic inventory, create an executable shell script that runs exec belt"
                                 + " inventory \"$@\", and pass it to ansible-playbook -i. For the available groups, see belt help playbook.");
     }
 

@@ -80,7 +80,7 @@ final class Firewall implements Command {
                         "belt firewall "
                                 + (apply ? "apply" : "plan")
                                 + " --admin-cidr 203.0.113.7,2001:db8:7::/64 --publish 80,53/udp",
-                        "allow these admin addresses and open two public ports")
+                        "allow access from these admin addresses and open two public ports")
                 .example(
                         "belt firewall "
                                 + (apply ? "apply" : "plan")
@@ -90,8 +90,8 @@ final class Firewall implements Command {
                         "Nodes can reach each other on ports 7946, 7947, 4789/udp and 51820/udp and over ICMP, and"
                                 + " can reach managers on 2376 and 2377. Managers can reach each other on 2378. Your address"
                                 + " can reach SSH and port 2376. Rules for other operators, multi-site clusters, belt up and"
-                                + " belt monitor are preserved. All other inbound traffic is blocked. belt detects your"
-                                + " address through an SSH connection to a machine, or else from BELT_ADDRESS_URL (default"
+                                + " belt monitor are preserved. All other inbound traffic is blocked. belt detects your address through an SSH connection to"
+                                + " a machine. If that is not possible, it queries BELT_ADDRESS_URL (default"
                                 + " https://checkip.amazonaws.com; none disables the lookup). Ranges applied with"
                                 + " --admin-cidr remain in effect until you specify --admin-cidr auto.");
     }

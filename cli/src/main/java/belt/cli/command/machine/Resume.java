@@ -63,7 +63,7 @@ final class Resume implements Command {
         return spec.arguments("[OPERATION…]")
                 .note(
                         "A create operation can be interrupted by Ctrl-C, a crash, an account limit or an"
-                                + " unresponsive provider. belt reads the requested machines from the cluster's journal and"
+                                + " unresponsive provider. belt reads the list of requested machines from the cluster's journal and"
                                 + " checks their state with the provider.");
     }
 

@@ -35,7 +35,7 @@ final class MonitorPush implements Command {
                 .example("belt monitor push off", "stop sending metrics")
                 .note(
                         "The leader sends metrics in the InfluxDB line protocol, which Telegraf also accepts. The"
-                                + " URL can include a user name and password (u=, p=), in which case the cluster stores it as a secret.");
+                                + " URL can include a user name and password (u=, p=), in which case the cluster stores the URL as a secret.");
     }
 
     @Override

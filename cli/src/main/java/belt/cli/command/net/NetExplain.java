@@ -51,7 +51,7 @@ final class NetExplain implements Command {
                 .example("belt net explain db --from web", "trace from a web container to db")
                 .note(
                         "belt reads each node's forwarding rules and probes connectivity between the nodes for a"
-                                + " few seconds. The exit code is 1 if the packet cannot reach the service.");
+                                + " few seconds. The exit code is 1 if traffic cannot reach the service.");
     }
 
     @Override

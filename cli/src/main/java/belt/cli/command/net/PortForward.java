@@ -46,7 +46,8 @@ final class PortForward implements Command {
                 .note(
                         "This command requires the deploy role. The admin role is required for belt's own services"
                                 + " and for tasks with host access or host networking.")
-                .note("In the directory of a Compose project, its service names take precedence.")
+                .note(
+                        "If you run this command in a Compose project directory, the project's service names take precedence.")
                 .unrecorded();
     }
 

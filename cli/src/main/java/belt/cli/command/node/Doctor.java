@@ -38,8 +38,8 @@ final class Doctor implements Command {
                 .example("belt doctor node1 node4", "check only these two nodes")
                 .example("belt doctor --fix", "restore network rules that other programs changed")
                 .note(
-                        "For a few seconds, the nodes send test packets to each other, to published ports, virtual"
-                                + " IPs and DNS servers, and out of containers. If one problem causes others, only the root"
+                        "For a few seconds, the nodes send test packets to each other and to"
+                                + " published ports, virtual IPs and DNS servers. They also test outbound connectivity from containers. If one problem causes others, only the root"
                                 + " cause is shown. The exit code is 1 if a problem is found.");
     }
 

@@ -66,7 +66,7 @@ final class NodeAccept implements Command {
                 .arguments("NODE…")
                 .example(
                         "belt node accept 'mg[1:3]'",
-                        "review their source addresses and approve them")
+                        "approve three machines after reviewing their source addresses")
                 .note(
                         "Machines created with belt create --join manager need approval before they join. They are"
                                 + " admitted and promoted one at a time.");

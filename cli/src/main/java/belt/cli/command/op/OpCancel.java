@@ -31,8 +31,8 @@ final class OpCancel implements Command {
                 .example("belt op cancel 3", "cancel operation 3 from belt op ls")
                 .example("belt op cancel service/web", "roll back the update of web")
                 .note(
-                        "The command that runs the operation stops as if it had received Ctrl-C, even on another"
-                                + " computer. If that command has already exited, the nodes it drained are reactivated."
+                        "The command that runs the operation stops as if you had pressed Ctrl-C,"
+                                + " even if it is running on another computer. If that command has already exited, the nodes it drained are reactivated."
                                 + " Completed changes are not reverted, except that a service update is rolled back.");
     }
 

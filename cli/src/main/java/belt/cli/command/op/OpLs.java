@@ -29,7 +29,7 @@ final class OpLs implements Command {
                 .example("belt op ls", "list upgrades, restarts, service updates and CA rotations")
                 .example("belt op attach 3", "follow or resume an operation")
                 .note(
-                        "An operation is considered interrupted when its client has not reported for one minute."
+                        "An operation is considered interrupted when its client has not contacted the cluster for one minute."
                                 + " Finished operations remain listed for one hour.")
                 .unrecorded();
     }

@@ -42,10 +42,12 @@ final class OperatorCreate implements Command {
                         "Give another person or program access to the cluster")
                 .arguments("NAME")
                 .options(role, days, PRINT_CREDENTIAL)
-                .example("belt operator create ada --role read", "allow viewing services and logs")
+                .example(
+                        "belt operator create ada --role read",
+                        "allow ada to view services and logs")
                 .example(
                         "belt operator create ci --role deploy --days 90",
-                        "allow changing services, networks and secrets for 90 days")
+                        "allow ci to change services, networks and secrets for 90 days")
                 .example(
                         "belt operator create ci --role deploy --print-credential",
                         "print a single secret for a CI pipeline")

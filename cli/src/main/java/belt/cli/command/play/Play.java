@@ -132,8 +132,8 @@ final class Play implements Command {
                 .example("belt play site.yaml 'web[1:3]' --check", "preview the changes")
                 .example("belt play --ansible site.yaml @all", "run the playbook with Ansible")
                 .note(
-                        "Tasks report ok when the machine is already in the desired state. You can omit SELECTOR"
-                                + " with -i or --limit, for plays on localhost, and with options that run no tasks. For the"
+                        "Tasks report ok when the machine is already in the desired state. You can omit SELECTOR if you specify -i or --limit, if the plays run"
+                                + " on localhost, or if you use an option that does not run any tasks. For the"
                                 + " syntax and the supported Ansible features, see belt help playbook.");
     }
 

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 public final class Inspection {
     private final Opt<Boolean> pretty = Opt.flag("--pretty").help("print a human-readable summary");
     private final Opt<String> format =
-            Opt.text("-f, --format", "TEMPLATE").help("json or a template: {{.Spec.Name}}");
+            Opt.text("-f, --format", "TEMPLATE")
+                    .help("output format: json or a template such as {{.Spec.Name}}");
 
     public Spec addTo(Spec spec) {
         return spec.options(pretty, format);

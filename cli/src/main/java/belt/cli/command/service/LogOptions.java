@@ -13,7 +13,7 @@ public final class LogOptions {
     private final Opt<String> tail;
     private final Opt<String> since =
             Opt.text("--since", "TIME")
-                    .help("show logs since a timestamp, or a duration such as 10m");
+                    .help("show logs since a timestamp or a relative time such as 10m");
     private final Opt<Boolean> timestamps = Opt.flag("-t, --timestamps").help("show timestamps");
     private final Opt<Boolean> raw;
 

@@ -34,7 +34,7 @@ final class Rebalance implements Command {
                 .example("belt rebalance --plan", "preview which tasks would move")
                 .example("belt rebalance web", "rebalance one service")
                 .note(
-                        "belt moves only the tasks needed for an even spread, using each service's update"
+                        "belt moves only as many tasks as are needed to spread them evenly, using each service's update"
                                 + " parallelism, delay and order. Services with volumes, writable bind mounts or host-mode ports are not moved.");
     }
 

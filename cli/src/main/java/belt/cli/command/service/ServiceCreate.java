@@ -106,7 +106,8 @@ final class ServiceCreate implements Command {
                 .example(
                         "belt service create --name beat --runtime exec sh -c 'while date; do sleep 9; done'",
                         "run a process without a container")
-                .note("With --runtime exec, omit the image. All arguments form the command.");
+                .note(
+                        "With --runtime exec, omit the image. All arguments are treated as the command to run.");
     }
 
     @Override

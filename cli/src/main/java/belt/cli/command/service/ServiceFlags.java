@@ -141,7 +141,7 @@ final class ServiceFlags {
         add(
                 Opt.<Long>of("--oom-score-adj", "N", Long::valueOf)
                         .help(
-                                "out-of-memory score adjustment, -1000 to 1000; higher is killed first"),
+                                "out-of-memory score adjustment, -1000 to 1000; tasks with higher scores are killed first"),
                 container,
                 ContainerSpecBuilder::oomScoreAdj);
         add(

@@ -38,8 +38,8 @@ final class ServiceScale implements Command {
                 .example("belt service scale web=4", "scale web to four replicas")
                 .example("belt service scale -d web=4 api=2", "scale two services without waiting")
                 .note(
-                        "For an autoscaled service, the number must be within the autoscaling range, and"
-                                + " autoscaling continues from there. A service scaled to 0 remains stopped.");
+                        "For an autoscaled service, the number must be within the autoscaling range, and autoscaling continues"
+                                + " from that number. A service scaled to 0 remains stopped.");
     }
 
     @Override

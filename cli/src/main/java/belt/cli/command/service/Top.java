@@ -30,7 +30,7 @@ final class Top implements Command {
                 .example("belt top web", "show the usage of each task in a service")
                 .note(
                         "The nodes sample usage for one second. CPUS is the number of CPUs in use, and MEMORY is"
-                                + " calculated as in docker stats. A dash means that a node did not report.")
+                                + " calculated as in docker stats. A dash means that a node did not report its usage.")
                 .unrecorded();
     }
 

@@ -26,8 +26,12 @@ final class Why implements Command {
                         "why",
                         "Explain why tasks are not running or a node receives no tasks")
                 .arguments("TASK|SERVICE|NODE")
-                .example("belt why web", "explain pending tasks and show the closest matching node")
-                .example("belt why web.2", "explain one task and the tasks it replaced")
+                .example(
+                        "belt why web",
+                        "explain why tasks are pending and show the node that comes closest to meeting their requirements")
+                .example(
+                        "belt why web.2",
+                        "explain the state of one task and of the tasks it replaced")
                 .example("belt why node3", "explain why a node is down or cannot run pending tasks")
                 .example("belt why pool", "show the autoscaler's activity for a group")
                 .example(

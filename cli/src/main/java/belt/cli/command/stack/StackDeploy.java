@@ -40,7 +40,7 @@ public final class StackDeploy implements Command {
             Opt.flag("--with-registry-auth").help("send your registry credentials to the nodes");
     private final Opt<Boolean> backupsOnly =
             Opt.flag("--backups-only")
-                    .help("deploy only the backup jobs, to restore volumes first");
+                    .help("deploy only the backup jobs, so that you can restore volumes first");
     private final Opt<Boolean> detach =
             Opt.flag("-d, --detach").help("do not wait for the services to converge");
 

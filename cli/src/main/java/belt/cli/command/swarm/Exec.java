@@ -79,8 +79,8 @@ final class Exec implements Command {
                 .note(
                         "belt exits with the command's exit code, or the highest exit code if you select several"
                                 + " machines. Code 255 means that the command did not run to completion on a machine. Use"
-                                + " @last-failed to select the machines where it failed. On multiple machines, the command"
-                                + " receives no input and is terminated after --timeout.")
+                                + " @last-failed to select the machines where it failed. If you select several machines, the command receives"
+                                + " no input and is terminated when --timeout expires.")
                 .unrecorded(); // its words may contain secrets
     }
 

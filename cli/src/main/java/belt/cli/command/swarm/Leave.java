@@ -43,10 +43,12 @@ final class Leave implements Command {
         return Spec.of(Spec.Group.CLUSTERS, "swarm leave", "Make nodes leave the cluster")
                 .arguments("SELECTOR…")
                 .options(force)
-                .example("belt swarm leave node4", "leave and reschedule the node's tasks")
+                .example(
+                        "belt swarm leave node4",
+                        "make node4 leave the cluster and reschedule its tasks")
                 .example("belt node rm node4", "then remove it from the node list")
                 .note(
-                        "Demote a manager first with belt node demote. If the last manager leaves, the cluster"
+                        "Before a manager leaves, demote it with belt node demote. If the last manager leaves, the cluster"
                                 + " state is lost. To delete the machine as well, use belt rm.");
     }
 

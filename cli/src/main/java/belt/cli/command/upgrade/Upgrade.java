@@ -107,10 +107,10 @@ final class Upgrade implements Command {
                                     "belt upgrade --reboot 'w[1:3]' --plan",
                                     "preview an upgrade with a reboot")
                             .note(
-                                    "Upgrading beltd does not restart containers. With three or more managers, each is"
-                                            + " demoted, upgraded and promoted in turn, with the leader last. With one or two managers,"
-                                            + " they are upgraded in place. Before a package upgrade or reboot, belt drains the node,"
-                                            + " and starts the next batch only when the node is ready again. If the upgrade is"
+                                    "Upgrading beltd does not restart containers. If there are three or"
+                                            + " more managers, each one is demoted, upgraded and promoted in turn, with the leader last. If there are only one or"
+                                            + " two managers, they are upgraded in place. Before a package upgrade or reboot, belt drains the node. The next batch"
+                                            + " starts only when the node is ready again. If the upgrade is"
                                             + " interrupted, run the same command from any operator's computer to resume.");
             case MANAGERS ->
                     Spec.of(
@@ -124,8 +124,8 @@ final class Upgrade implements Command {
                                     "belt manager upgrade 'mg[0:2]' --size 16gb",
                                     "upgrade and resize three managers")
                             .note(
-                                    "This command runs the manager phase of belt upgrade. With --size, each demoted manager is"
-                                            + " stopped if the provider requires it.");
+                                    "This command runs the manager phase of belt upgrade. With --size, each manager is stopped after it is"
+                                            + " demoted if the provider can resize only stopped machines.");
             case NODES ->
                     Spec.of(
                                     Spec.Group.NODES,

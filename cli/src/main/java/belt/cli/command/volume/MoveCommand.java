@@ -57,7 +57,7 @@ final class MoveCommand implements Command {
                 .note(
                         "Data is transferred directly between the nodes if possible, and otherwise through this"
                                 + " computer. Other volumes used by the same tasks also move. If the copy fails, the tasks"
-                                + " continue on the original node. The old data is kept for "
+                                + " continue to run on the original node. The old data is kept for "
                                 + RetainedCopy.RETENTION
                                 + ".");
     }

@@ -53,7 +53,8 @@ final class AwsOptions {
                     of("iam-instance-profile", "instance profile").env("AWS_INSTANCE_PROFILE"),
                     of("ssh-user", "SSH user; if empty, the image's default").env("AWS_SSH_USER"),
                     of("ssh-port", "SSH port").env("AWS_SSH_PORT").usually("22"),
-                    of("ssh-keypath", "private key of keypair-name").env("AWS_SSH_KEYPATH"),
+                    of("ssh-keypath", "path to the private key of the existing key pair")
+                            .env("AWS_SSH_KEYPATH"),
                     of("keypair-name", "existing key pair to use; belt never removes it")
                             .env("AWS_KEYPAIR_NAME"),
                     of("request-spot-instance", "request spot instances"),

@@ -65,7 +65,7 @@ record Settings(
                     option("ssh-user", "SSH user").usually("root"),
                     option("ssh-port", "SSH port").usually("22"),
                     option("ssh-key-fingerprint", "existing SSH key to use; belt never removes it"),
-                    option("ssh-key-path", "private key of ssh-key-fingerprint"),
+                    option("ssh-key-path", "path to the private key of the existing SSH key"),
                     option("vpc", "VPC ID or name; if empty, the region's default"),
                     option("ipv6", "enable IPv6"),
                     option("private-networking", "ignored; every machine is in a VPC"),

@@ -22,7 +22,9 @@ final class Active implements Command {
     public Spec spec() {
         return Verb.spec("active", "Print the machine that DOCKER_HOST points to")
                 .options(timeout)
-                .example("belt machine active", "after eval \"$(belt machine env node1)\"")
+                .example(
+                        "belt machine active",
+                        "print node1 after you run eval \"$(belt machine env node1)\"")
                 .unrecorded();
     }
 

@@ -87,8 +87,8 @@ final class Create implements Command {
                         "create a Droplet using DIGITALOCEAN_ACCESS_TOKEN")
                 .example("belt machine create -d amazonec2 web3", "create an EC2 instance")
                 .note(
-                        "Driver flags use the same environment variables as in Docker Machine. The exit codes also"
-                                + " match: 3 if a pre-create check fails, and 1 for other errors. To create several machines"
+                        "Driver flags use the same environment variables as in"
+                                + " Docker Machine. The exit codes are also the same: 3 if a pre-create check fails, and 1 for other errors. To create several machines"
                                 + " at once, use belt create.");
     }
 

@@ -15,7 +15,7 @@ final class Help implements Command {
     public Spec spec() {
         return Verb.spec("help", "List the machine commands, or show help for one")
                 .arguments("[VERB]")
-                .example("belt machine help create", "the same as belt machine create --help")
+                .example("belt machine help create", "same as belt machine create --help")
                 .unrecorded();
     }
 

@@ -22,7 +22,8 @@ import java.util.Map;
 final class Inspect implements Command {
     private final Opt<String> format =
             Opt.text("-f, --format", "TEMPLATE")
-                    .help("'{{.Driver.IPAddress}}', '{{json .Driver}}' or '{{prettyjson .}}'");
+                    .help(
+                            "output template, such as '{{.Driver.IPAddress}}', '{{json .Driver}}' or '{{prettyjson .}}'");
 
     @Override
     public Spec spec() {

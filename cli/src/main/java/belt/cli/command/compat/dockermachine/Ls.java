@@ -37,7 +37,8 @@ final class Ls implements Command {
             Opt.of("-t, --timeout", "SECONDS", Ls::seconds)
                     .help("query each Docker Engine for its version, with this timeout");
     private final Opt<String> format =
-            Opt.text("-f, --format", "TEMPLATE").help("'{{.Name}} {{.URL}}' or 'table …'");
+            Opt.text("-f, --format", "TEMPLATE")
+                    .help("output template, such as '{{.Name}} {{.URL}}' or 'table …'");
 
     /// A machine and what is shown of it.
     ///

@@ -30,7 +30,7 @@ final class Mount implements Command {
         return Verb.spec("mount", "Mount a directory from a machine with SSHFS")
                 .arguments("MACHINE:PATH [MOUNTPOINT]")
                 .options(unmount)
-                .example("belt machine mount node1:/srv/data data", "at ./data")
+                .example("belt machine mount node1:/srv/data data", "mount the directory at ./data")
                 .example("belt machine mount -u node1:/srv/data data", "unmount the directory")
                 .note(
                         "MOUNTPOINT defaults to the same path as on the machine. This command requires sshfs and"

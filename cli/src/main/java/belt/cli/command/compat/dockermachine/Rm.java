@@ -30,7 +30,7 @@ final class Rm implements Command {
     private final Opt<Boolean> force =
             Opt.flag("-f, --force")
                     .help(
-                            "skip the prompt, and delete the local record even if the provider fails");
+                            "skip the prompt, and delete the local record even if the provider returns an error");
 
     @Override
     public Spec spec() {

@@ -54,7 +54,7 @@ final class Scp implements Command {
     private final Opt<Boolean> quiet = Opt.flag("-q, --quiet").help("do not show progress");
 
     private final Opt<String> user =
-            Opt.text("-u, --user", "USER").help("set to root to access remote files with sudo");
+            Opt.text("-u, --user", "USER").help("specify root to access remote files with sudo");
 
     /// @param verb whether it is `machine scp`, with Docker Machine's exit codes
     Scp(boolean verb) {

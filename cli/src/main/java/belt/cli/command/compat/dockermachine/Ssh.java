@@ -41,7 +41,7 @@ final class Ssh implements Command {
                         "belt machine ssh node1 'ps aux | grep docker'",
                         "run a pipeline on the machine")
                 .note(
-                        "As in Docker Machine, a failed command prints 'exit status N' and exits with code 1. To"
+                        "As in Docker Machine, if the remote command fails, belt prints 'exit status N' and exits with code 1. To"
                                 + " get the command's own exit code, use belt ssh. OpenSSH options are not supported.");
     }
 

@@ -65,8 +65,8 @@ final class Manage implements Command {
                         "belt manage --strategy binpack consul://10.0.0.9:8500/swarm",
                         "find engines through classic Swarm discovery")
                 .note(
-                        "If you omit DISCOVERY, belt uses the cluster's machines. On an address that other hosts"
-                                + " can reach, clients need a certificate from belt operator create. See belt help classic-swarm.")
+                        "If you omit DISCOVERY, belt uses the cluster's machines. If belt listens on an address"
+                                + " that other hosts can reach, clients need a certificate from belt operator create. See belt help classic-swarm.")
                 .unrecorded();
     }
 

@@ -29,7 +29,7 @@ final class ImportBelt implements Command {
                         "import .belt and .belt.yaml from this directory")
                 .note(
                         "The import does not modify DIR or any machine, and is safe to repeat. Tokens found in the"
-                                + " files are reported but not copied. Because belt 2016 kept no list of machines, use belt"
+                                + " files are reported but not copied. Because belt 2016 did not keep a list of machines, use belt"
                                 + " adopt to find them by tag.");
     }
 

@@ -24,7 +24,7 @@ final class ImportDockerMachine implements Command {
                         "import docker-machine",
                         "Import machines from Docker Machine")
                 .arguments("[DIR]")
-                .example("belt import docker-machine", "from ~/.docker/machine")
+                .example("belt import docker-machine", "import the machines in ~/.docker/machine")
                 .example("belt import docker-machine --plan DIR", "preview the import")
                 .note(
                         "The import does not modify DIR or any machine, and is safe to repeat. Keys and"
