@@ -43,8 +43,8 @@ final class Training {
                     List.of("craete", "node1"),
                     List.of("expand", "--colour", "never", "a"));
 
-    /// Commands on a machine whose address does not answer: they load the classes that talk to machines and clusters.
-    private static final List<List<String>> JOURNEY =
+    /// Commands that create the cluster directory. They have no time limit, because all later commands need their result.
+    private static final List<List<String>> SETUP =
             List.of(
                     List.of(
                             "cluster",
@@ -54,7 +54,11 @@ final class Training {
                             "--define",
                             "address=127.0.0.1:1",
                             "demo"),
-                    List.of("use", "demo"),
+                    List.of("use", "demo"));
+
+    /// Commands on a machine whose address does not answer: they load the classes that talk to machines and clusters.
+    private static final List<List<String>> JOURNEY =
+            List.of(
                     List.of("cluster", "ls"),
                     List.of("cluster", "config"),
                     List.of("create", "-y", "512mb", "node1"),
@@ -163,6 +167,7 @@ final class Training {
             try {
                 String kind = args.length > 0 ? args[0] : "";
                 if (kind.equals("journey")) {
+                    SETUP.forEach(words -> run(io(directory, Terminals.NONE), words));
                     JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE), LIMIT));
                     withManager(directory);
                 } else if (kind.equals("api")) {
@@ -316,11 +321,14 @@ final class Training {
                 () -> 80);
     }
 
-    private static void remove(Path directory) throws IOException {
+    /// An interrupted command may still be writing files, which does not invalidate the training.
+    private static void remove(Path directory) {
         try (var left = Files.walk(directory)) {
             for (Path path : left.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }
+        } catch (IOException | UncheckedIOException e) {
+            Main.io().err().println("cannot remove " + directory + ": " + e);
         }
     }
 }
