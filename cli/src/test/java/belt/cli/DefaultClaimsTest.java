@@ -271,6 +271,27 @@ class DefaultClaimsTest {
         assertThat(run.err).contains("holder keeps a replaced copy of data");
     }
 
+    @Test
+    void aReplacedCopyThatTheNodeNoLongerHasIsNotListed(@TempDir Path other) {
+        var stale =
+                new NodeVolumes(
+                        List.of(new LocalVolume("data", false, VolumeIdentity.create(), true)),
+                        List.of());
+        // Only the node's reports contain the copy. Its API lists no volumes.
+        try (var moved =
+                ServedWorld.in(
+                        other,
+                        1,
+                        TestCluster.builder().machines(machine -> machine.holding(() -> stale)))) {
+            Await.until(
+                    "the copy is reported",
+                    () -> moved.served().nodes().api().volumes().reported(),
+                    reports -> reports.containsValue(stale));
+            moved.run().belt(0, "volume", "ls", "--retained");
+            assertThat(moved.run().err).doesNotContain("replaced copy");
+        }
+    }
+
     private void joinHolder(LocalVolume copy) {
         var held = new NodeVolumes(List.of(copy), List.of());
         TestNode holder = nodes.machine("holder");

@@ -27,7 +27,8 @@ class VolumeHandoverTest {
             cluster.belt(MOVE + "log " + first);
             assertOn(cluster, first);
 
-            cluster.belt(MOVE + "data " + second);
+            assertThat(cluster.belt(MOVE + "data " + second).err)
+                    .contains("volume data has no data on " + second, "volume log has no data");
             assertOn(cluster, second);
 
             aLapsedHoldPreventsTheCommit(cluster, second, first);

@@ -12,9 +12,12 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.CurrentVolumes;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeRevert;
@@ -173,6 +176,8 @@ final class MoveCommand implements Command {
                                 + " stays behind on "
                                 + before.hostname()
                                 + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
+        CurrentVolumes.find(call.apis(), node)
+                .ifPresent(found -> warnIfEmpty(call, volumes, node, found));
         return Execution.of(
                         call, volumes, each -> PlannedChange.update("volume", each.name(), change))
                 .guarded(() -> call.risks().accept(risk, Risk.DATA_LOSS))
@@ -182,6 +187,23 @@ final class MoveCommand implements Command {
                     }
                     printMoved(call, volumes);
                 });
+    }
+
+    private static void warnIfEmpty(
+            Call call, List<ClaimedVolume> volumes, NodeSummary node, NodeVolumes found) {
+        for (ClaimedVolume volume : volumes) {
+            if (found.find(volume.name()).map(LocalVolume::empty).orElse(true)) {
+                call.out()
+                        .warn(
+                                "volume %s has no data on %s, so its tasks will start with an empty volume%s"
+                                        .formatted(
+                                                volume.name(),
+                                                node.hostname(),
+                                                found.retained().contains(volume.name())
+                                                        ? "; to use the node's retained copy instead, pass --retained with an ID from belt volume ls --retained"
+                                                        : ""));
+            }
+        }
     }
 
     private int revert(Call call, List<ClaimedVolume> group, NodeSummary node)

@@ -15,6 +15,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.CurrentVolumes;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,22 +67,30 @@ final class VolumeLs implements Command {
 
     /// A copy that was replaced while its node was down may have later writes, so it stays in place and does not expire.
     private static void showOutdated(
-            Call call, ClusterClient manager, Map<String, NodeVolumes> reports) {
-        if (reports.values().stream()
-                .flatMap(report -> report.volumes().stream())
-                .noneMatch(LocalVolume::superseded)) {
+            Call call, ClusterClient manager, Map<String, NodeVolumes> reports)
+            throws InterruptedException {
+        if (reports.values().stream().allMatch(report -> replaced(report).isEmpty())) {
             return;
         }
         for (NodeSummary node : manager.nodes().list()) {
-            for (LocalVolume copy : reports.getOrDefault(node.id(), NodeVolumes.NONE).volumes()) {
-                if (copy.superseded() && !copy.empty()) {
-                    call.out()
-                            .warn(
-                                    "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s"
-                                            .formatted(node.hostname(), copy.name()));
-                }
+            NodeVolumes report = reports.getOrDefault(node.id(), NodeVolumes.NONE);
+            if (replaced(report).isEmpty()) {
+                continue;
+            }
+            for (LocalVolume copy :
+                    replaced(CurrentVolumes.find(call.apis(), node).orElse(report))) {
+                call.out()
+                        .warn(
+                                "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s"
+                                        .formatted(node.hostname(), copy.name()));
             }
         }
+    }
+
+    private static List<LocalVolume> replaced(NodeVolumes report) {
+        return report.volumes().stream()
+                .filter(each -> each.superseded() && !each.empty())
+                .toList();
     }
 
     private static View<ClaimedVolume> view(
