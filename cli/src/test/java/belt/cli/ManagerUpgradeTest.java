@@ -87,6 +87,16 @@ class ManagerUpgradeTest {
         });
     }
 
+    @Test
+    void aManagerThatHasNotLearnedOfItsDemotionIsNotAskedAgain(SharedCluster shared)
+            throws Throwable {
+        shared.use(cluster -> {
+            cluster.gate().demoteUnnoticed();
+            cluster.belt("service ls");
+            cluster.gate().reset();
+        });
+    }
+
     private static String size(HostedCluster cluster, String machine) {
         return cluster.belt("ls " + machine + " -o template={{size}}").out.strip();
     }

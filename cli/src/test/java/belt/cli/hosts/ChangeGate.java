@@ -23,12 +23,29 @@ public final class ChangeGate {
     private @Nullable Change watched;
     private Runnable action = () -> {};
     private boolean shut;
+    private boolean demoting;
+    private @Nullable GatedApi demoted;
 
     /// Forgets the changes so far and the action, and lets everything pass again.
     public synchronized void reset() {
         passed.clear();
         watched = null;
         shut = false;
+        demoting = false;
+        demoted = null;
+    }
+
+    /// Makes the next manager that lists services behave like one that has not learned of its demotion yet: it refuses these requests,
+    /// but still reports that it is a manager.
+    public synchronized void demoteUnnoticed() {
+        demoting = true;
+    }
+
+    synchronized boolean isDemoted(GatedApi node) {
+        if (demoting && demoted == null) {
+            demoted = node;
+        }
+        return node.equals(demoted);
     }
 
     /// Runs an action once, when a change has arrived and before it takes effect. That change passes in any case.

@@ -3,6 +3,7 @@ package belt.cli.hosts;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 
 /// A node's API behind a {@link ChangeGate}. It concerns only the changes that a command sends to this node: not what a manager
@@ -16,6 +17,12 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
 
     @Override
     public void answer(Exchange exchange) throws IOException, InterruptedException {
+        if (exchange.path().endsWith("/services")
+                && exchange.header(LeaderForwarder.AUTHOR) == null
+                && gate.isDemoted(this)) {
+            throw ApiError.unavailable(
+                    "This node is not a swarm manager. It has been demoted or removed.");
+        }
         if (exchange.header(LeaderForwarder.COMMAND) == null
                 || exchange.header(LeaderForwarder.AUTHOR) != null) {
             api.answer(exchange);

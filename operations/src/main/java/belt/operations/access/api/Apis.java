@@ -157,7 +157,7 @@ public final class Apis implements Connections.Kept {
     public Reached manager() throws InterruptedException {
         recent = null;
         Reached found = searchManager();
-        ClusterClient client = found.client().orElse(this::nextManager);
+        ClusterClient client = found.client().orElse(() -> nextManager(found.machine()));
         if (found.decides()) {
             recent = new Recent(client, Deadline.in(RECENT));
         }
@@ -170,14 +170,30 @@ public final class Apis implements Connections.Kept {
         return known == null || known.until().passed() ? manager().client() : known.client();
     }
 
-    private ClusterClient nextManager() {
+    /// A node that was just demoted can still report that it is a manager, so the other machines are preferred.
+    private ClusterClient nextManager(Machine refused) {
         try {
-            return searchManager().client();
+            Optional<Reached> other = findOtherManager(refused);
+            return (other.isPresent() ? other.get() : searchManager()).client();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BeltException.OperationFailed(
                     CoreProblem.INTERRUPTED, "interrupted while looking for a manager", e);
         }
+    }
+
+    private Optional<Reached> findOtherManager(Machine refused) throws InterruptedException {
+        var others = new ArrayList<>(everybody());
+        others.removeIf(machine -> machine.name().equals(refused.name()));
+        if (others.isEmpty() || findOwnNode().isPresent()) {
+            return Optional.empty();
+        }
+        String last = lastFound;
+        others.sort(Comparator.comparing(machine -> !machine.name().equals(last)));
+        Duration headStart = others.getFirst().name().equals(last) ? HEAD_START : Duration.ZERO;
+        Optional<Reached> found = new Search().run(others, headStart).filter(Reached::manager);
+        found.filter(Reached::decides).ifPresent(each -> lastFound = each.machine().name());
+        return found;
     }
 
     /// The node that this belt runs on, as the controller of groups. A cloud's firewall keeps it from the managers' public addresses.
