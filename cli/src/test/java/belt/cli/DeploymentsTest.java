@@ -104,6 +104,22 @@ class DeploymentsTest {
     }
 
     @Test
+    void whyCountsOnlyTheCurrentRunOfAJob() throws IOException {
+        String file =
+                "services: {migrate: {image: %s, restart: 'no', deploy: {mode: replicated-job}}}";
+        FakeTasks.Rule passing = nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        deploy(0, file.formatted("first"));
+        run.belt(0, "why", "shop_migrate");
+        assertThat(run.out).contains("0 running, 1 complete");
+
+        passing.lift();
+        nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 3);
+        deploy(1, file.formatted("second"));
+        run.belt(0, "why", "shop_migrate");
+        assertThat(run.out).contains("0 running, 0 complete");
+    }
+
+    @Test
     void scalingKeepsTheTasksOfAServiceWithoutARestartCondition() throws IOException {
         String file =
                 "services: {web: {image: hello, deploy: {replicas: %d, update_config: {monitor: 1ms}, restart_policy: {delay: 1ms}}}}";

@@ -221,17 +221,11 @@ public final class Explainer {
     private Explanation service(ServiceSummary service) {
         TaskSummary.Sample sample = client.tasks().sample(service, Map.of());
         List<TaskSummary> tasks = sample.tasks();
-        long complete =
-                tasks.stream().filter(task -> task.state() == TaskState.COMPLETE).count()
-                        + sample.omitted().stream()
-                                .filter(each -> each.state() == TaskState.COMPLETE)
-                                .mapToLong(TaskSummary.Omitted::count)
-                                .sum();
         String state =
                 service.isJob()
                         ? service.running()
                                 + " running, "
-                                + complete
+                                + service.completed()
                                 + " complete"
                                 + JobRun.findNext(service).map(next -> "; " + next).orElse("")
                         : (running(sample) - stranded(service, tasks).size())
@@ -384,7 +378,7 @@ public final class Explainer {
                     name(stranded.getFirst())
                             + " may still be running"
                             + on(stranded.getFirst())
-                            + ", which is down; no other node can run it, so it gets connections while no other task does");
+                            + ", which is down; no other node can run the task, so it still receives connections unless another task is available");
         }
         // by these tasks: the service's own count was read before them
         boolean whole = running(sample) >= (kind.equals("task") ? 1 : service.desired());
