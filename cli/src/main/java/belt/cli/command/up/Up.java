@@ -56,8 +56,9 @@ final class Up implements Command {
                 .example("belt up --plan", "preview the changes")
                 .note(
                         "belt applies the file and waits until every service is running. Run the command again to"
-                                + " apply edits or resume after an interruption. Settings that were changed outside"
-                                + " the file are reported and preserved. For the file format, see belt help belt.yaml.");
+                                + " apply edits or resume after an interruption. Settings that are not defined in"
+                                + " the file are reported and preserved, except that Compose services are reset to match their"
+                                + " Compose files. For the file format, see belt help belt.yaml.");
     }
 
     @Override
