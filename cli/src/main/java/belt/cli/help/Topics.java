@@ -42,8 +42,11 @@ public final class Topics {
         var known = new ArrayList<>(NAMES);
         known.addAll(List.of("compat", "topics"));
         known.addAll(manual.names());
-        known.addAll(pages.codes());
-        String hint = Nearest.hint(code, known.stream().distinct().toList());
+        // A word without a dot is more likely to be a page than the start of a problem code.
+        if (code.contains(".") || Nearest.to(code, known).isEmpty()) {
+            known.addAll(pages.codes());
+        }
+        String hint = Nearest.hint(code, known);
         var problem =
                 new BeltException.InvalidInput(
                         CliProblem.UNKNOWN_TOPIC, "unknown help topic '" + code + "'");

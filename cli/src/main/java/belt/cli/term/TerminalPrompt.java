@@ -74,7 +74,10 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                                     + risk.word()
                                     + " was not accepted: "
                                     + question.replace("; continue?", ""))
-                    .withDetail("use " + flags + " to accept it; -y alone is not enough");
+                    .withDetail(
+                            named
+                                    ? "without a terminal, --accept-risk also requires -y"
+                                    : "use " + flags + " to accept it; -y alone is not enough");
         }
         if (!ask(question)) {
             throw declined();

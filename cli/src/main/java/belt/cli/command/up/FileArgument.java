@@ -28,18 +28,25 @@ final class FileArgument {
         return call.again().substring("belt ".length());
     }
 
-    private static Path inFolder(Path folder) {
+    private static Path inFolder(Call call, Path folder) {
         return NAMES.stream()
                 .map(folder::resolve)
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() ->
-                        new BeltException.InvalidInput(
-                                        FileProblem.UNREADABLE,
-                                        "there is no belt.yaml in " + folder)
-                                .withDetail(
-                                        "belt.yaml defines the cluster, its machines and its Compose files; see the quickstart for an example")
-                                .withRemedy("belt up quickstart --plan"));
+                .orElseThrow(() -> missing(call, folder));
+    }
+
+    private static BeltException missing(Call call, Path folder) {
+        var problem =
+                new BeltException.InvalidInput(
+                        FileProblem.UNREADABLE, "there is no belt.yaml in " + folder);
+        return call.spec().name().equals("down")
+                ? problem.withDetail(
+                                "pass the cluster file as an argument; if the cluster has no file, remove its machines with belt rm")
+                        .withRemedy("belt rm @all --plan")
+                : problem.withDetail(
+                                "belt.yaml defines the cluster, its machines and its Compose files; see the quickstart for an example")
+                        .withRemedy("belt up quickstart --plan");
     }
 
     static ClusterFile read(Call call) {
@@ -47,7 +54,7 @@ final class FileArgument {
         Path file = word.equals(".") ? call.io().directory() : call.io().path(word);
         int maxNames = call.get(Globals.MAX_NAMES);
         if (Files.isDirectory(file)) {
-            return besideItsState(call, inFolder(file), maxNames);
+            return besideItsState(call, inFolder(call, file), maxNames);
         }
         if (!Files.exists(file) && word.matches("[a-z][a-z0-9-]*")) {
             Path examples = call.io().home().resolve("examples");

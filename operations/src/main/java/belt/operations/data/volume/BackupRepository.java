@@ -55,7 +55,7 @@ public final class BackupRepository {
                             VolumeProblem.REPOSITORY,
                             "node "
                                     + node.hostname()
-                                    + " cannot open the repository: it is "
+                                    + " cannot open the repository, because the node's status is "
                                     + node.stateText()
                                     + " and its availability is "
                                     + node.availabilityText())

@@ -7,7 +7,7 @@ import belt.core.ProblemCode;
 public enum RequestProblem implements ProblemCode {
     BAD_VALUE("cli.bad-value", "Add --help to the command to see the valid values"),
     CONFIRM("cli.not-confirmed", "Add -y, or run the command in a terminal and confirm the prompt"),
-    RISK("cli.risk-not-accepted", "Add --accept-risk with the risk shown in the message"),
+    RISK("cli.risk-not-accepted", "Pass -y and --accept-risk with the risk shown in the message"),
     UNKNOWN_PROVIDER("cli.unknown-provider", "Run belt help providers to see the providers");
 
     private final String id;
