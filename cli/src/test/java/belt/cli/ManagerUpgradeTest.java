@@ -92,7 +92,7 @@ class ManagerUpgradeTest {
             throws Throwable {
         shared.use(cluster -> {
             cluster.gate().demoteUnnoticed();
-            cluster.belt("service ls");
+            assertThat(cluster.belt("service ls").err).contains("is no longer a manager: using");
             cluster.gate().reset();
         });
     }

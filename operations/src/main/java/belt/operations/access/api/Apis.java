@@ -192,7 +192,11 @@ public final class Apis implements Connections.Kept {
         others.sort(Comparator.comparing(machine -> !machine.name().equals(last)));
         Duration headStart = others.getFirst().name().equals(last) ? HEAD_START : Duration.ZERO;
         Optional<Reached> found = new Search().run(others, headStart).filter(Reached::manager);
-        found.filter(Reached::decides).ifPresent(each -> lastFound = each.machine().name());
+        if (found.isPresent() && !found.get().machine().name().equals(last)) {
+            String name = found.get().machine().name();
+            out.say(refused.name() + " is no longer a manager: using " + name);
+            lastFound = name;
+        }
         return found;
     }
 
