@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -254,8 +255,9 @@ class DefaultClaimsTest {
     }
 
     @Test
-    void aReplacedCopyOnAReturnedNodeIsListed() {
-        joinHolder(new LocalVolume("data", false, VolumeIdentity.create(), true));
+    void aReplacedCopyIsOfferedOnlyWhileItsNodeHasIt() {
+        AtomicReference<NodeVolumes> disk =
+                joinHolder(new LocalVolume("data", false, VolumeIdentity.create(), true));
         nodes.api()
                 .volumes()
                 .putClaims(
@@ -269,38 +271,27 @@ class DefaultClaimsTest {
                                         true)));
         belt(0, "volume ls");
         assertThat(run.err).contains("holder keeps a replaced copy of data");
+        belt(0, "volume move --no-copy --plan data holder");
+        assertThat(run.err).doesNotContain("has no data");
+
+        disk.set(new NodeVolumes(List.of(), List.of("data")));
+        belt(0, "volume ls");
+        assertThat(run.err).doesNotContain("replaced copy");
+        belt(0, "volume move --no-copy --plan data holder");
+        assertThat(run.err).contains("volume data has no data on holder", "--retained");
     }
 
-    @Test
-    void aReplacedCopyThatTheNodeNoLongerHasIsNotListed(@TempDir Path other) {
-        var stale =
-                new NodeVolumes(
-                        List.of(new LocalVolume("data", false, VolumeIdentity.create(), true)),
-                        List.of());
-        // Only the node's reports contain the copy. Its API lists no volumes.
-        try (var moved =
-                ServedWorld.in(
-                        other,
-                        1,
-                        TestCluster.builder().machines(machine -> machine.holding(() -> stale)))) {
-            Await.until(
-                    "the copy is reported",
-                    () -> moved.served().nodes().api().volumes().reported(),
-                    reports -> reports.containsValue(stale));
-            moved.run().belt(0, "volume", "ls", "--retained");
-            assertThat(moved.run().err).doesNotContain("replaced copy");
-        }
-    }
-
-    private void joinHolder(LocalVolume copy) {
+    private AtomicReference<NodeVolumes> joinHolder(LocalVolume copy) {
         var held = new NodeVolumes(List.of(copy), List.of());
         TestNode holder = nodes.machine("holder");
-        holder.machine().holding(() -> held);
+        var disk = new AtomicReference<>(held);
+        holder.machine().holding(disk::get);
         holder.start();
         holder.join(nodes.leader(), nodes.workerToken());
         Await.until(
                 "the copy is reported",
                 () -> nodes.api().volumes().reported(),
                 reports -> reports.containsValue(held));
+        return disk;
     }
 }

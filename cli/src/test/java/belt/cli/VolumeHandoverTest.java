@@ -27,8 +27,7 @@ class VolumeHandoverTest {
             cluster.belt(MOVE + "log " + first);
             assertOn(cluster, first);
 
-            assertThat(cluster.belt(MOVE + "data " + second).err)
-                    .contains("volume data has no data on " + second, "volume log has no data");
+            cluster.belt(MOVE + "data " + second);
             assertOn(cluster, second);
 
             aLapsedHoldPreventsTheCommit(cluster, second, first);

@@ -14,10 +14,10 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
-import belt.operations.data.volume.CurrentVolumes;
 import belt.operations.data.volume.RetainedCopy;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeRevert;
@@ -176,8 +176,7 @@ final class MoveCommand implements Command {
                                 + " stays behind on "
                                 + before.hostname()
                                 + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
-        CurrentVolumes.find(call.apis(), node)
-                .ifPresent(found -> warnIfEmpty(call, volumes, node, found));
+        warnIfEmpty(call, volumes, node);
         return Execution.of(
                         call, volumes, each -> PlannedChange.update("volume", each.name(), change))
                 .guarded(() -> call.risks().accept(risk, Risk.DATA_LOSS))
@@ -189,10 +188,20 @@ final class MoveCommand implements Command {
                 });
     }
 
-    private static void warnIfEmpty(
-            Call call, List<ClaimedVolume> volumes, NodeSummary node, NodeVolumes found) {
+    private static void warnIfEmpty(Call call, List<ClaimedVolume> volumes, NodeSummary node)
+            throws InterruptedException {
+        NodeVolumes found;
+        try {
+            found = call.apis().recentManager().volumes().survey(List.of(node.id())).get(node.id());
+        } catch (BeltException.MissingCredentials _) {
+            return; // older managers answer only admins
+        }
+        if (found == null) {
+            return;
+        }
         for (ClaimedVolume volume : volumes) {
-            if (found.find(volume.name()).map(LocalVolume::empty).orElse(true)) {
+            if (!ProjectMount.isNodePath(volume.name())
+                    && found.find(volume.name()).map(LocalVolume::empty).orElse(true)) {
                 call.out()
                         .warn(
                                 "volume %s has no data on %s, so its tasks will start with an empty volume%s"

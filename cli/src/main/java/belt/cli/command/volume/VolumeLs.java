@@ -9,13 +9,13 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
-import belt.operations.data.volume.CurrentVolumes;
 import belt.operations.workspace.cluster.ClusterContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,24 +66,44 @@ final class VolumeLs implements Command {
     }
 
     /// A copy that was replaced while its node was down may have later writes, so it stays in place and does not expire.
+    /// Reports lag behind a move, so the nodes must confirm a copy before it is offered.
     private static void showOutdated(
-            Call call, ClusterClient manager, Map<String, NodeVolumes> reports)
-            throws InterruptedException {
-        if (reports.values().stream().allMatch(report -> replaced(report).isEmpty())) {
+            Call call, ClusterClient manager, Map<String, NodeVolumes> reports) {
+        List<String> holders =
+                reports.entrySet().stream()
+                        .filter(each -> !replaced(each.getValue()).isEmpty())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (holders.isEmpty()) {
             return;
         }
-        for (NodeSummary node : manager.nodes().list()) {
-            NodeVolumes report = reports.getOrDefault(node.id(), NodeVolumes.NONE);
-            if (replaced(report).isEmpty()) {
-                continue;
-            }
-            for (LocalVolume copy :
-                    replaced(CurrentVolumes.find(call.apis(), node).orElse(report))) {
-                call.out()
-                        .warn(
-                                "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s"
-                                        .formatted(node.hostname(), copy.name()));
-            }
+        List<NodeSummary> nodes =
+                manager.nodes().list().stream()
+                        .filter(node -> holders.contains(node.id()))
+                        .toList();
+        Map<String, NodeVolumes> current = survey(manager, nodes);
+        for (NodeSummary node : nodes) {
+            NodeVolumes confirmed = current.get(node.id());
+            String notice =
+                    confirmed == null
+                            ? "%s last reported a replaced copy of %s; belt could not confirm that the copy still exists"
+                            : "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s";
+            replaced(
+                            confirmed == null
+                                    ? reports.getOrDefault(node.id(), NodeVolumes.NONE)
+                                    : confirmed)
+                    .forEach(copy ->
+                            call.out().warn(notice.formatted(node.hostname(), copy.name())));
+        }
+    }
+
+    private static Map<String, NodeVolumes> survey(ClusterClient manager, List<NodeSummary> nodes) {
+        List<String> ready =
+                nodes.stream().filter(NodeSummary::ready).map(NodeSummary::id).toList();
+        try {
+            return ready.isEmpty() ? Map.of() : manager.volumes().survey(ready);
+        } catch (BeltException.MissingCredentials | BeltException.Unreachable _) {
+            return Map.of(); // the read role cannot query nodes, and nobody can without a leader
         }
     }
 
