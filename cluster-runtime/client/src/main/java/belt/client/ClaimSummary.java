@@ -5,6 +5,7 @@ import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ public record ClaimSummary(
     }
 
     /// The other nodes that have the claimed copy or a later one, as after a cluster restore, or after a machine has joined with a new id.
+    /// The node with the newest copy comes first.
     ///
     /// @param reports by node id
     public List<String> successors(Map<String, NodeVolumes> reports) {
@@ -58,8 +60,11 @@ public record ClaimSummary(
                                         .find(volume)
                                         .filter(this::isContinuedBy)
                                         .isPresent())
+                .sorted(
+                        Comparator.<Map.Entry<String, NodeVolumes>>comparingLong(
+                                        each -> -each.getValue().generationOf(volume))
+                                .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)
-                .sorted()
                 .toList();
     }
 

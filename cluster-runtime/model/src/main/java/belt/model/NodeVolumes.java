@@ -38,6 +38,15 @@ public record NodeVolumes(List<LocalVolume> volumes, List<String> retained, List
         return data;
     }
 
+    /// The generation of this node's copy of a volume; 0 if it has none, or one that was superseded or never claimed.
+    public long generationOf(String name) {
+        return find(name)
+                .filter(copy -> !copy.superseded())
+                .map(LocalVolume::identity)
+                .map(VolumeIdentity::generation)
+                .orElse(0L);
+    }
+
     public Optional<LocalVolume> find(String name) {
         return volumes.stream().filter(each -> each.name().equals(name)).findFirst();
     }

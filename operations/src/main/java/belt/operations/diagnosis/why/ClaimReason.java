@@ -13,6 +13,7 @@ import belt.operations.access.api.NodeIndex;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Why the node of a claimed volume takes no task, and the command that helps.
@@ -55,14 +56,17 @@ record ClaimReason(String reason, String next) {
 
     private static Optional<ClaimReason> ofSuccessor(
             ClaimSummary claim, Map<String, NodeVolumes> reports, NodeIndex nodes) {
+        ToLongFunction<String> generation =
+                id -> reports.getOrDefault(id, NodeVolumes.NONE).generationOf(claim.volume());
         return claim.successors(reports).stream()
+                .filter(id -> generation.applyAsLong(id) >= generation.applyAsLong(claim.nodeId()))
                 .flatMap(id -> nodes.find(id).stream())
                 .findFirst()
                 .map(node ->
                         new ClaimReason(
                                 "the claim on volume "
                                         + claim.volume()
-                                        + " is out of date: its data is on "
+                                        + " is out of date: the newest reported copy is on "
                                         + node.hostname(),
                                 "belt volume move --no-copy "
                                         + claim.volume()
