@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -272,7 +273,7 @@ class DefaultClaimsTest {
         belt(0, "volume ls");
         assertThat(run.err).contains("holder keeps a replaced copy of data");
         belt(0, "volume move --no-copy --plan data holder");
-        assertThat(run.err).doesNotContain("has no data");
+        assertThat(run.err).contains("is outdated: another copy").doesNotContain("has no data");
 
         disk.set(new NodeVolumes(List.of(), List.of("data")));
         belt(0, "volume ls");
@@ -281,11 +282,32 @@ class DefaultClaimsTest {
         assertThat(run.err).contains("volume data has no data on holder", "--retained");
     }
 
+    @Test
+    void aMoveWithoutACopyWarnsAboutOutdatedAndUncheckedData() {
+        VolumeIdentity first = VolumeIdentity.create();
+        joinHolder("older", new LocalVolume("data", false, first, false));
+        AtomicReference<NodeVolumes> newer =
+                joinHolder("newer", new LocalVolume("data", false, first.nextCopy(), false));
+        belt(0, "volume move --no-copy --plan data older");
+        assertThat(run.err).contains("data on older is outdated: newer has reported a newer copy");
+        belt(0, "volume move --no-copy --plan data newer");
+        assertThat(run.err).doesNotContain("is outdated", "could not check");
+
+        newer.set(null);
+        belt(0, "volume move --no-copy --plan data newer");
+        assertThat(run.err).contains("could not check volume data on newer");
+    }
+
     private AtomicReference<NodeVolumes> joinHolder(LocalVolume copy) {
+        return joinHolder("holder", copy);
+    }
+
+    private AtomicReference<NodeVolumes> joinHolder(String name, LocalVolume copy) {
         var held = new NodeVolumes(List.of(copy), List.of());
-        TestNode holder = nodes.machine("holder");
+        TestNode holder = nodes.machine(name);
         var disk = new AtomicReference<>(held);
-        holder.machine().holding(disk::get);
+        holder.machine()
+                .holding(() -> Objects.requireNonNull(disk.get(), "the disk is unreadable"));
         holder.start();
         holder.join(nodes.leader(), nodes.workerToken());
         Await.until(

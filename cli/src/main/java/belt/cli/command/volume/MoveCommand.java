@@ -12,13 +12,11 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.model.LocalVolume;
-import belt.model.NodeVolumes;
-import belt.model.ProjectMount;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimMismatch;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.RetainedCopy;
+import belt.operations.data.volume.TargetDataCheck;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeRevert;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -176,7 +174,9 @@ final class MoveCommand implements Command {
                                 + " stays behind on "
                                 + before.hostname()
                                 + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
-        warnIfEmpty(call, volumes, node);
+        new TargetDataCheck(call.apis().recentManager(), node)
+                .warnings(volumes)
+                .forEach(call.out()::warn);
         return Execution.of(
                         call, volumes, each -> PlannedChange.update("volume", each.name(), change))
                 .guarded(() -> call.risks().accept(risk, Risk.DATA_LOSS))
@@ -186,33 +186,6 @@ final class MoveCommand implements Command {
                     }
                     printMoved(call, volumes);
                 });
-    }
-
-    private static void warnIfEmpty(Call call, List<ClaimedVolume> volumes, NodeSummary node)
-            throws InterruptedException {
-        NodeVolumes found;
-        try {
-            found = call.apis().recentManager().volumes().survey(List.of(node.id())).get(node.id());
-        } catch (BeltException.MissingCredentials _) {
-            return; // older managers answer only admins
-        }
-        if (found == null) {
-            return;
-        }
-        for (ClaimedVolume volume : volumes) {
-            if (!ProjectMount.isNodePath(volume.name())
-                    && found.find(volume.name()).map(LocalVolume::empty).orElse(true)) {
-                call.out()
-                        .warn(
-                                "volume %s has no data on %s, so its tasks will start with an empty volume%s"
-                                        .formatted(
-                                                volume.name(),
-                                                node.hostname(),
-                                                found.retained().contains(volume.name())
-                                                        ? "; to use the node's retained copy instead, pass --retained with an ID from belt volume ls --retained"
-                                                        : ""));
-            }
-        }
     }
 
     private int revert(Call call, List<ClaimedVolume> group, NodeSummary node)
