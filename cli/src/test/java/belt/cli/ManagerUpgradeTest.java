@@ -88,11 +88,12 @@ class ManagerUpgradeTest {
     }
 
     @Test
-    void aManagerThatHasNotLearnedOfItsDemotionIsNotAskedAgain(SharedCluster shared)
+    void managersThatHaveNotLearnedOfTheirDemotionAreNotAskedAgain(SharedCluster shared)
             throws Throwable {
         shared.use(cluster -> {
-            cluster.gate().demoteUnnoticed();
-            assertThat(cluster.belt("service ls").err).contains("is no longer a manager: using");
+            cluster.gate().demoteUnnoticed(2);
+            assertThat(cluster.belt("service ls").err)
+                    .contains("is not available as a manager: using");
             cluster.gate().reset();
         });
     }

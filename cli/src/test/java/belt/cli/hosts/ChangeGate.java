@@ -23,29 +23,29 @@ public final class ChangeGate {
     private @Nullable Change watched;
     private Runnable action = () -> {};
     private boolean shut;
-    private boolean demoting;
-    private @Nullable GatedApi demoted;
+    private int demotions;
+    private final List<GatedApi> demoted = new ArrayList<>();
 
     /// Forgets the changes so far and the action, and lets everything pass again.
     public synchronized void reset() {
         passed.clear();
         watched = null;
         shut = false;
-        demoting = false;
-        demoted = null;
+        demotions = 0;
+        demoted.clear();
     }
 
-    /// Makes the next manager that lists services behave like one that has not learned of its demotion yet: it refuses these requests,
-    /// but still reports that it is a manager.
-    public synchronized void demoteUnnoticed() {
-        demoting = true;
+    /// Makes the next managers that list services behave as if they had not learned of their demotion yet: they refuse these requests,
+    /// but still report that they are managers.
+    public synchronized void demoteUnnoticed(int managers) {
+        demotions = managers;
     }
 
     synchronized boolean isDemoted(GatedApi node) {
-        if (demoting && demoted == null) {
-            demoted = node;
+        if (demoted.size() < demotions && !demoted.contains(node)) {
+            demoted.add(node);
         }
-        return node.equals(demoted);
+        return demoted.contains(node);
     }
 
     /// Runs an action once, when a change has arrived and before it takes effect. That change passes in any case.

@@ -62,7 +62,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /// This client with its connections, for a manager that may be demoted at any moment.
     ///
-    /// @param manager finds the one that gets the requests about the cluster then
+    /// @param manager finds the one that gets the requests about the cluster then; if that one refuses too, its own fallback is used
     public ClusterClient orElse(Supplier<ClusterClient> manager) {
         return new ClusterClient(api.orElse(() -> manager.get().api));
     }

@@ -112,10 +112,11 @@ final class Wire implements AutoCloseable {
             try {
                 return request.apply(asked);
             } catch (BeltException.Unreachable e) {
-                if (manager == null || attempt == MAX_MANAGERS || !ApiFailure.isNoManager(e)) {
+                Supplier<Wire> next = asked.manager;
+                if (next == null || attempt == MAX_MANAGERS || !ApiFailure.isNoManager(e)) {
                     throw e;
                 }
-                asked = manager.get();
+                asked = next.get();
             }
         }
     }

@@ -157,7 +157,7 @@ public final class Apis implements Connections.Kept {
     public Reached manager() throws InterruptedException {
         recent = null;
         Reached found = searchManager();
-        ClusterClient client = found.client().orElse(() -> nextManager(found.machine()));
+        ClusterClient client = withFallback(found, List.of());
         if (found.decides()) {
             recent = new Recent(client, Deadline.in(RECENT));
         }
@@ -170,11 +170,18 @@ public final class Apis implements Connections.Kept {
         return known == null || known.until().passed() ? manager().client() : known.client();
     }
 
+    /// @param refused the names of the machines that have already refused the request
+    private ClusterClient withFallback(Reached manager, List<String> refused) {
+        var asked = new ArrayList<>(refused);
+        asked.add(manager.machine().name());
+        return manager.client().orElse(() -> nextManager(asked));
+    }
+
     /// A node that was just demoted can still report that it is a manager, so the other machines are preferred.
-    private ClusterClient nextManager(Machine refused) {
+    private ClusterClient nextManager(List<String> refused) {
         try {
             Optional<Reached> other = findOtherManager(refused);
-            return (other.isPresent() ? other.get() : searchManager()).client();
+            return withFallback(other.isPresent() ? other.get() : searchManager(), refused);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BeltException.OperationFailed(
@@ -182,9 +189,9 @@ public final class Apis implements Connections.Kept {
         }
     }
 
-    private Optional<Reached> findOtherManager(Machine refused) throws InterruptedException {
+    private Optional<Reached> findOtherManager(List<String> refused) throws InterruptedException {
         var others = new ArrayList<>(everybody());
-        others.removeIf(machine -> machine.name().equals(refused.name()));
+        others.removeIf(machine -> refused.contains(machine.name()));
         if (others.isEmpty() || findOwnNode().isPresent()) {
             return Optional.empty();
         }
@@ -194,7 +201,7 @@ public final class Apis implements Connections.Kept {
         Optional<Reached> found = new Search().run(others, headStart).filter(Reached::manager);
         if (found.isPresent() && !found.get().machine().name().equals(last)) {
             String name = found.get().machine().name();
-            out.say(refused.name() + " is no longer a manager: using " + name);
+            out.say(refused.getLast() + " is not available as a manager: using " + name);
             lastFound = name;
         }
         return found;
