@@ -41,6 +41,9 @@ final class Pty implements AutoCloseable {
         var command = new ArrayList<String>(List.of("env", "--default-signal=INT"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dbelt.tty=1,1,1"));
+        // Without these options of the launcher, JVM warnings can appear in the middle of a prompt.
+        command.add("--enable-native-access=ALL-UNNAMED");
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(words);
         var builder =
