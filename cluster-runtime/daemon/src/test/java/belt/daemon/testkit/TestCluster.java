@@ -57,7 +57,8 @@ public final class TestCluster implements AutoCloseable {
                             Timers.DEFAULT.elections().max(),
                             Duration.ofMillis(100),
                             Duration.ofMillis(300)),
-                    new RaftSettings.Pauses(Duration.ofMillis(200), Duration.ofSeconds(5)),
+                    new RaftSettings.Pauses(
+                            Duration.ofMillis(200), RaftSettings.Pauses.DEFAULT.afterStepDown()),
                     new DispatcherSettings(
                             DispatcherSettings.DEFAULT.graceBeats(),
                             DispatcherSettings.DEFAULT.window(),
