@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -257,7 +258,7 @@ class DefaultClaimsTest {
 
     @Test
     void aReplacedCopyIsOfferedOnlyWhileItsNodeHasIt() {
-        AtomicReference<NodeVolumes> disk =
+        AtomicReference<@Nullable NodeVolumes> disk =
                 joinHolder(new LocalVolume("data", false, VolumeIdentity.create(), true));
         nodes.api()
                 .volumes()
@@ -286,26 +287,54 @@ class DefaultClaimsTest {
     void aMoveWithoutACopyWarnsAboutOutdatedAndUncheckedData() {
         VolumeIdentity first = VolumeIdentity.create();
         joinHolder("older", new LocalVolume("data", false, first, false));
-        AtomicReference<NodeVolumes> newer =
+        AtomicReference<@Nullable NodeVolumes> newer =
                 joinHolder("newer", new LocalVolume("data", false, first.nextCopy(), false));
         belt(0, "volume move --no-copy --plan data older");
         assertThat(run.err).contains("data on older is outdated: newer has reported a newer copy");
         belt(0, "volume move --no-copy --plan data newer");
         assertThat(run.err).doesNotContain("is outdated", "could not check");
 
+        newer.set(new NodeVolumes(List.of(new LocalVolume("data", false, null, false)), List.of()));
+        belt(0, "volume move --no-copy --plan data newer");
+        assertThat(run.err).contains("never claimed, unlike the copy on older");
+
         newer.set(null);
         belt(0, "volume move --no-copy --plan data newer");
         assertThat(run.err).contains("could not check volume data on newer");
     }
 
-    private AtomicReference<NodeVolumes> joinHolder(LocalVolume copy) {
+    @Test
+    void whyRecommendsTheClaimsOwnNodeIfItHasTheNewestCopy() throws IOException {
+        VolumeIdentity claimed = VolumeIdentity.create();
+        joinHolder("older", new LocalVolume("shop_data", false, claimed.nextCopy(), false));
+        joinHolder(
+                "newer", new LocalVolume("shop_data", false, claimed.nextCopy().nextCopy(), false));
+        var node = new NodeId(nodes.api().nodes().require("newer").id());
+        nodes.api()
+                .volumes()
+                .putClaims(List.of(new ClaimChange("shop_data", 0, node, false, claimed, false)));
+        deploy(0, DB.formatted(""), "--detach");
+        String explanation =
+                Await.until(
+                        "a copy is recommended",
+                        () -> {
+                            belt(0, "why shop_db");
+                            return run.out;
+                        },
+                        out -> out.contains("--no-copy"));
+        assertThat(explanation)
+                .contains("--no-copy shop_data newer")
+                .doesNotContain("shop_data older");
+    }
+
+    private AtomicReference<@Nullable NodeVolumes> joinHolder(LocalVolume copy) {
         return joinHolder("holder", copy);
     }
 
-    private AtomicReference<NodeVolumes> joinHolder(String name, LocalVolume copy) {
+    private AtomicReference<@Nullable NodeVolumes> joinHolder(String name, LocalVolume copy) {
         var held = new NodeVolumes(List.of(copy), List.of());
         TestNode holder = nodes.machine(name);
-        var disk = new AtomicReference<>(held);
+        var disk = new AtomicReference<@Nullable NodeVolumes>(held);
         holder.machine()
                 .holding(() -> Objects.requireNonNull(disk.get(), "the disk is unreadable"));
         holder.start();

@@ -60,7 +60,10 @@ public final class TargetDataCheck {
                                             : ""));
         }
         if (copy.identity() == null) {
-            return Optional.empty();
+            return findNewerCopy(volume, 0)
+                    .map(node ->
+                            "volume %s on %s may be outdated: it was never claimed, unlike the copy on %s"
+                                    .formatted(volume, target.hostname(), node.hostname()));
         }
         return findNewerCopy(volume, copy.identity().generation())
                 .map(node -> node.hostname() + " has reported a newer copy")
