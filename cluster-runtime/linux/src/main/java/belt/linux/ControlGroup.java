@@ -3,6 +3,7 @@ package belt.linux;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -185,16 +186,21 @@ public final class ControlGroup {
         }
     }
 
-    /// The folder and its subfolders, parents first.
+    /// The folder and its subfolders, parents first. A subgroup that is removed during the listing does not hide the others.
     private static List<Path> subfolders(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(Files::isDirectory).toList();
-        } catch (IOException | java.io.UncheckedIOException e) {
-            return List.of(
-                    folder); // a subgroup vanished during the listing: the next one is complete
+        var found = new ArrayList<>(List.of(folder));
+        entries(folder).forEach(entry -> found.addAll(subfolders(entry)));
+        return found;
+    }
+
+    private static List<Path> entries(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.toList();
+        } catch (IOException | UncheckedIOException _) {
+            return List.of(); // the group was just removed
         }
     }
 }
