@@ -26,6 +26,7 @@ public final class LockoutWatch implements Connections.Kept {
     private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(8);
 
     private final Call call;
+    private final long createdNanos = System.nanoTime();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread =
             Thread.ofPlatform().daemon().name("lockout").unstarted(this::watch);
@@ -125,9 +126,18 @@ public final class LockoutWatch implements Connections.Kept {
                 });
     }
 
+    /// Before the first check, the thread stops immediately, so this method waits for it. A thread that is still running at exit
+    /// makes the process link a native call, which doubles the time of a short command.
     @Override
     public void end() {
         ended.countDown();
         thread.interrupt();
+        if (System.nanoTime() - createdNanos < DELAY.toNanos()) {
+            try {
+                thread.join();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }
