@@ -261,8 +261,8 @@ final class TrainingManager implements AutoCloseable {
         if (request.matches("GET \\S*/tasks/t1 .*")) {
             return TASK.replace('#', '1');
         }
-        if (request.matches("GET \\S*/nodes/(n|node)1 .*")) {
-            return NODE.replace('#', '1');
+        if (request.matches("GET \\S*/nodes/(n|node)[12] .*")) {
+            return NODE.replace('#', request.charAt(request.lastIndexOf(' ') - 1));
         }
         if (request.matches("GET \\S*/images/builder .*")) {
             return "{\"Engine\":\"28.0\",\"Buildx\":\"0.20\"}";

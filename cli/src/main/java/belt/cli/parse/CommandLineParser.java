@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /// Reads the words behind a command's name with picocli's programmatic model: one command's options only, no annotations,
-/// no reflection, which is what keeps the start short (docs/adr/0050). A command line without words does not load
+/// no reflection, which is what keeps the start short (docs/adr/0050). A command line without options does not load
 /// picocli at all.
 public final class CommandLineParser {
     private final Spec spec;
@@ -49,8 +49,8 @@ public final class CommandLineParser {
     /// @param behind everything behind the command's name
     /// @throws BeltException.InvalidInput for an unknown option, or one that lacks its value
     public Values parse(List<String> before, List<String> behind) {
-        if (before.isEmpty() && behind.isEmpty()) {
-            return new Values(Map.of(), List.of(), env);
+        if (before.isEmpty() && behind.stream().noneMatch(word -> word.startsWith("-"))) {
+            return new Values(Map.of(), List.copyOf(behind), env);
         }
         var given = new LinkedHashMap<Opt<?>, List<String>>();
         if (!before.isEmpty()) {

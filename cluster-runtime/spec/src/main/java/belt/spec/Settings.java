@@ -83,13 +83,16 @@ final class Settings {
     private Settings() {}
 
     static List<Setting> ofService(ServiceSpec spec) {
-        ServiceSpec normalized =
-                ServiceField.FORCE_UPDATE.copy(spec, ServiceDefaults.normalize(spec));
+        ServiceSpec normalized = normalize(spec);
         var flat = new Settings();
         for (ServiceField field : ServiceField.values()) {
             flat.add(field.label(), field.value(normalized));
         }
         return flat.settings;
+    }
+
+    static ServiceSpec normalize(ServiceSpec spec) {
+        return ServiceField.FORCE_UPDATE.copy(spec, ServiceDefaults.normalize(spec));
     }
 
     static List<Setting> ofRecord(Record record) {

@@ -21,7 +21,11 @@ public record SpecChanges(
 
     /// Compares normalized specs, and their force-update counters.
     public static SpecChanges between(ServiceSpec before, ServiceSpec after) {
-        SpecChanges changes = of(Settings.ofService(before), Settings.ofService(after));
+        // Listing the settings uses reflection, which is slow in a new JVM.
+        SpecChanges changes =
+                Settings.normalize(before).equals(Settings.normalize(after))
+                        ? of(List.of(), List.of())
+                        : of(Settings.ofService(before), Settings.ofService(after));
         return new SpecChanges(
                 changes.removed, changes.added, widens(before, after), widens(after, before));
     }

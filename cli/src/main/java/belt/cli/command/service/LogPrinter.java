@@ -21,11 +21,13 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Prints the logs of a task or of several services, each line with the name of its task.
 public final class LogPrinter {
     private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
+    private static final int MAX_NAMED_IN_ADVANCE = 5;
 
     private final ClusterClient client;
     private final LogClient.Query query;
@@ -53,8 +55,20 @@ public final class LogPrinter {
         print(client.logs().task(id, query));
     }
 
-    public void printService(String id) {
-        print(client.logs().service(id, query));
+    public void printService(ServiceSummary service) {
+        servicesById.put(service.id(), service);
+        if (prefixed && service.spec().replicated() && service.desired() <= MAX_NAMED_IN_ADVANCE) {
+            // Once the log occupies the connection, a lookup needs another TLS handshake.
+            client
+                    .tasks()
+                    .sample(service, Map.of("desired-state", List.of("running")))
+                    .tasks()
+                    .stream()
+                    .filter(task -> !task.nodeId().isEmpty())
+                    .limit(MAX_NAMED_IN_ADVANCE)
+                    .forEach(task -> taskNames.put(task.id(), name(task.id(), _ -> task)));
+        }
+        print(client.logs().service(service.id(), query));
     }
 
     /// @param services called repeatedly while following, so that new services appear too
@@ -166,10 +180,14 @@ public final class LogPrinter {
         to.flush();
     }
 
-    /// For example `web.1.k2j5q0x8y1ab@node1`.
     private String name(String taskId) {
+        return name(taskId, client.tasks()::require);
+    }
+
+    /// For example `web.1.k2j5q0x8y1ab@node1`.
+    private String name(String taskId, Function<String, TaskSummary> lookup) {
         try {
-            TaskSummary task = client.tasks().require(taskId);
+            TaskSummary task = lookup.apply(taskId);
             ServiceSummary service =
                     servicesById.computeIfAbsent(task.serviceId(), client.services()::require);
             NodeSummary node = nodesById.computeIfAbsent(task.nodeId(), client.nodes()::require);

@@ -66,7 +66,7 @@ final class Logs implements Command {
         String target = call.argument(0);
         Optional<ServiceSummary> service = client.services().find(target);
         if (service.isPresent()) {
-            printer.printService(service.get().id());
+            printer.printService(service.get());
         } else if (!servicesOf(client, target).isEmpty()) {
             printer.printServices(() -> servicesOf(client, target));
         } else {

@@ -81,7 +81,7 @@ public final class Polling {
     /// @param code of the failure after the timeout
     public void require(String what, ProblemCode code, Deadline.Condition condition)
             throws InterruptedException {
-        Deadline quiet = Deadline.in(MAX_INTERVAL.multipliedBy(2));
+        Deadline quiet = Deadline.in(MAX_INTERVAL.plus(MAX_INTERVAL));
         var said = new AtomicBoolean();
         var trouble = new AtomicReference<>("");
         boolean held =

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Convergence {
 
     /// How long the autoscaler may take to react to pending tasks: its longest pause, and as long again to start and decide.
-    private static final Duration CONTROLLER = GroupStatus.BEAT.multipliedBy(2);
+    private static final Duration CONTROLLER = GroupStatus.BEAT.plus(GroupStatus.BEAT);
 
     private static final Duration MAX_QUICK_START = Duration.ofSeconds(1);
 
