@@ -50,7 +50,7 @@ public final class CommandLineParser {
     /// @throws BeltException.InvalidInput for an unknown option, or one that lacks its value
     public Values parse(List<String> before, List<String> behind) {
         if (before.isEmpty() && behind.stream().noneMatch(word -> word.startsWith("-"))) {
-            return new Values(Map.of(), List.copyOf(behind), env);
+            return new Values(Map.of(), behind, env);
         }
         var given = new LinkedHashMap<Opt<?>, List<String>>();
         if (!before.isEmpty()) {
@@ -135,7 +135,7 @@ public final class CommandLineParser {
             Spec.Reach reach,
             Map<Opt<?>, List<String>> given) {
         List<String> plain = withoutAttachedFlags(names, words, reach, given);
-        CommandSpec model = model(names, reach);
+        CommandSpec model = model(needed(names, plain), names, reach);
         var commandLine =
                 new CommandLine(model).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
         try {
@@ -164,12 +164,26 @@ public final class CommandLineParser {
         }
     }
 
-    private CommandSpec model(Map<String, Opt<?>> names, Spec.Reach reach) {
+    /// Adding an option to picocli's model is slow. If all options in the words are exact names, no others can match.
+    private static Set<Opt<?>> needed(Map<String, Opt<?>> names, List<String> words) {
+        var used = new HashSet<Opt<?>>();
+        for (String word : words) {
+            Opt<?> option = names.get(word);
+            if (option != null) {
+                used.add(option);
+            } else if (word.startsWith("-")) {
+                return Set.copyOf(names.values());
+            }
+        }
+        return used;
+    }
+
+    private CommandSpec model(Set<Opt<?>> options, Map<String, Opt<?>> names, Spec.Reach reach) {
         var model = CommandSpec.create().name("belt " + spec.name());
         model.parser()
                 .stopAtPositional(reach == Spec.Reach.FIRST_WORD)
                 .posixClusteredShortOptionsAllowed(true);
-        for (Opt<?> option : Set.copyOf(names.values())) {
+        for (Opt<?> option : options) {
             model.addOption(optionSpec(option, names));
         }
         model.addPositional(

@@ -4,6 +4,7 @@ import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
+import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.file.FileProblem;
@@ -33,6 +34,8 @@ public final class ComposeReader {
 
     /// Standard input can be read only once.
     private final Map<String, String> texts = new LinkedHashMap<>();
+
+    private final Map<String, List<YamlNode>> parsed = new LinkedHashMap<>();
 
     ComposeReader(
             List<String> files, List<Path> variableFiles, Path base, Environment environment) {
@@ -101,12 +104,16 @@ public final class ComposeReader {
     Compose read(Project project, Tool behaviour, List<String> targets) {
         var layers = new ArrayList<Layer>();
         for (String file : files) {
-            layers.addAll(new LayerReader().read(project, file, cachedText(file)));
+            layers.addAll(new LayerReader().read(project, file, documents(file)));
         }
         return finished(project, new Merging(project).layers(layers), behaviour, targets);
     }
 
-    String cachedText(String file) {
+    List<YamlNode> documents(String file) {
+        return parsed.computeIfAbsent(file, _ -> YamlNode.readAll(file, cachedText(file)));
+    }
+
+    private String cachedText(String file) {
         return texts.computeIfAbsent(file, this::text);
     }
 

@@ -52,9 +52,9 @@ final class LayerReader {
     }
 
     /// What is included comes first, so that the file can change it.
-    List<Layer> read(Project project, String label, String text) {
+    List<Layer> read(Project project, String label, List<YamlNode> roots) {
         var layers = new ArrayList<Layer>();
-        List<Document> documents = documents(project, label, text);
+        List<Document> documents = documents(project, label, roots);
         if (documents.size() > 1) {
             project.findings().unlikeStack().add("the second document of " + label);
         }
@@ -83,9 +83,13 @@ final class LayerReader {
         return layers;
     }
 
-    private static List<Document> documents(Project project, String label, String text) {
+    private static List<YamlNode> parse(Path file) {
+        return YamlNode.readAll(file.toString(), OperatorFile.text(file));
+    }
+
+    private static List<Document> documents(Project project, String label, List<YamlNode> roots) {
         var documents = new ArrayList<Document>();
-        for (YamlNode written : YamlNode.readAll(label, text)) {
+        for (YamlNode written : roots) {
             YamlNode prepared = new Preparation(project).document(written);
             if (!prepared.isMapping()) {
                 throw prepared.bad(
@@ -282,7 +286,7 @@ final class LayerReader {
                     documents(
                                     document.project().at(path.resolveSibling("")),
                                     path.toString(),
-                                    OperatorFile.text(path))
+                                    parse(path))
                             .getFirst();
         }
         Map<String, YamlNode> services = source.section(SERVICES);
@@ -329,7 +333,7 @@ final class LayerReader {
         var layers = new ArrayList<Layer>();
         for (Path file : files) {
             enter(file.toString(), part);
-            layers.addAll(read(project, file.toString(), OperatorFile.text(file)));
+            layers.addAll(read(project, file.toString(), parse(file)));
             open.removeLast();
         }
         Map<String, Object> content =

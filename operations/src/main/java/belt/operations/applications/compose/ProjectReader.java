@@ -43,8 +43,7 @@ public final class ProjectReader {
                 .filter(name -> !name.isEmpty())
                 .or(() ->
                         files.files().stream()
-                                .flatMap(file ->
-                                        YamlNode.readAll(file, reader.cachedText(file)).stream())
+                                .flatMap(file -> reader.documents(file).stream())
                                 .flatMap(root ->
                                         Stream.ofNullable(
                                                 root instanceof YamlNode.Mapping top
