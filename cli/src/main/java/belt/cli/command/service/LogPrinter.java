@@ -59,11 +59,9 @@ public final class LogPrinter {
         servicesById.put(service.id(), service);
         if (prefixed && service.spec().replicated() && service.desired() <= MAX_NAMED_IN_ADVANCE) {
             // Once the log occupies the connection, a lookup needs another TLS handshake.
-            client
-                    .tasks()
-                    .sample(service, Map.of("desired-state", List.of("running")))
-                    .tasks()
-                    .stream()
+            var filters =
+                    Map.of("service", List.of(service.id()), "desired-state", List.of("running"));
+            client.tasks().list(filters, 1, MAX_NAMED_IN_ADVANCE).stream()
                     .filter(task -> !task.nodeId().isEmpty())
                     .limit(MAX_NAMED_IN_ADVANCE)
                     .forEach(task -> taskNames.put(task.id(), name(task.id(), _ -> task)));
