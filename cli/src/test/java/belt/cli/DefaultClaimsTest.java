@@ -296,7 +296,7 @@ class DefaultClaimsTest {
 
         newer.set(new NodeVolumes(List.of(new LocalVolume("data", false, null, false)), List.of()));
         belt(0, "volume move --no-copy --plan data newer");
-        assertThat(run.err).contains("never claimed, unlike the copy on older");
+        assertThat(run.err).contains("no readable claim record, unlike the copy on older");
 
         newer.set(null);
         belt(0, "volume move --no-copy --plan data newer");

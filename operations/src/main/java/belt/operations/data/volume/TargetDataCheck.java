@@ -62,7 +62,7 @@ public final class TargetDataCheck {
         if (copy.identity() == null) {
             return findNewerCopy(volume, 0)
                     .map(node ->
-                            "volume %s on %s may be outdated: it was never claimed, unlike the copy on %s"
+                            "volume %s on %s may be outdated: it has no readable claim record, unlike the copy on %s"
                                     .formatted(volume, target.hostname(), node.hostname()));
         }
         return findNewerCopy(volume, copy.identity().generation())
