@@ -4,12 +4,15 @@ import belt.cli.term.Io;
 import belt.cli.term.ResultStream;
 import belt.cli.term.TerminalWidth;
 import belt.cli.term.Terminals;
+import belt.operations.workspace.invocation.Sudo;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
 
 /// Adapts {@link Belt} to the operating system.
 public final class Main {
@@ -19,7 +22,14 @@ public final class Main {
         if (Boolean.getBoolean("belt.preload")) {
             Preload.start();
         }
-        ProcessExit.now(Belt.run(args, io()));
+        Io io = io();
+        if (io.sudo().isPresent()) {
+            // Only a signal runs shutdown hooks.
+            Runtime.getRuntime().addShutdownHook(new Thread(io::handOverFiles));
+        }
+        int status = Belt.run(args, io);
+        io.handOverFiles();
+        ProcessExit.now(status);
     }
 
     /// The process's own streams and surroundings.
@@ -30,15 +40,21 @@ public final class Main {
                 new PrintStream(
                         new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         var directory = Path.of("").toAbsolutePath();
+        Map<String, String> env = System.getenv();
+        Optional<Sudo> sudo =
+                env.containsKey("SUDO_UID") && "root".equals(System.getProperty("user.name"))
+                        ? Sudo.find(env, text -> err.println("notice: " + text))
+                        : Optional.empty();
         return new Io(
                 System.in,
                 out,
                 err,
                 Terminals.parse(System.getProperty("belt.tty")),
-                System.getenv(),
+                sudo.isPresent() ? sudo.get().restored() : env,
                 directory,
                 Path.of(System.getProperty("belt.home", directory.toString())),
                 InstantSource.system(),
-                new TerminalWidth(System.getenv("COLUMNS")));
+                new TerminalWidth(System.getenv("COLUMNS")),
+                sudo);
     }
 }

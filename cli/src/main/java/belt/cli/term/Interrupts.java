@@ -137,6 +137,7 @@ public final class Interrupts implements StopRequest {
                     .println(
                             "belt: aborted"
                                     + (command == null ? "" : "; " + meaning() + ": " + command));
+            io.handOverFiles();
             Runtime.getRuntime().halt(128 + number);
         }
         io.err().println();

@@ -1,6 +1,7 @@
 package belt.cli.term;
 
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Sudo;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.util.function.IntSupplier;
 /// @param home where belt is installed: the clone, or the unpacked distribution
 /// @param clock the time
 /// @param columns the terminal's width, asked only when it matters; 0 if unknown
+/// @param sudo present if belt runs as root on behalf of a user
 public record Io(
         InputStream in,
         PrintStream out,
@@ -32,7 +34,8 @@ public record Io(
         Path directory,
         Path home,
         InstantSource clock,
-        IntSupplier columns) {
+        IntSupplier columns,
+        Optional<Sudo> sudo) {
 
     /// Coordinates writes to the operator's terminal with live lines and questions.
     public Io {
@@ -41,8 +44,29 @@ public record Io(
         out = terminals.out() ? talk.beside(out) : out;
     }
 
+    /// Without sudo.
+    public Io(
+            InputStream in,
+            PrintStream out,
+            PrintStream err,
+            Terminals terminals,
+            Map<String, String> env,
+            Path directory,
+            Path home,
+            InstantSource clock,
+            IntSupplier columns) {
+        this(in, out, err, terminals, env, directory, home, clock, columns, Optional.empty());
+    }
+
+    /// Under sudo, gives the files that were written to the user.
+    public void handOverFiles() {
+        if (sudo.isPresent()) {
+            sudo.get().files().handOver();
+        }
+    }
+
     public Io withEnv(Map<String, String> other) {
-        return new Io(in, out, err, terminals, other, directory, home, clock, columns);
+        return new Io(in, out, err, terminals, other, directory, home, clock, columns, sudo);
     }
 
     /// For a command that asks nothing and whose results go elsewhere.
@@ -56,7 +80,8 @@ public record Io(
                 directory,
                 home,
                 clock,
-                columns);
+                columns,
+                sudo);
     }
 
     /// The operator's terminal, to be taken before another program asks something there.
@@ -93,7 +118,7 @@ public record Io(
 
     /// The part that operations use.
     public Environment environment() {
-        return new Environment(env, directory, home, clock, in, new OperatorTerminal(this));
+        return new Environment(env, directory, home, clock, in, new OperatorTerminal(this), sudo);
     }
 
     /// An environment variable; empty if it is unset or empty.

@@ -136,13 +136,17 @@ public record AtomicFile(Path file, String mode, Path beside, boolean adopted, b
 
     /// Gives a file that root creates in an operator's folder to the folder's owner, who can then read and remove it.
     public static void giveToOwnerOf(Path model, Path file) throws IOException {
-        if (((Integer) Files.getAttribute(file, "unix:uid")) != 0) {
+        if (((Integer) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS)) != 0) {
             return;
         }
         Object uid = Files.getAttribute(model, "unix:uid");
         if (!uid.equals(0)) {
-            Files.setAttribute(file, "unix:uid", uid);
-            Files.setAttribute(file, "unix:gid", Files.getAttribute(model, "unix:gid"));
+            Files.setAttribute(file, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(
+                    file,
+                    "unix:gid",
+                    Files.getAttribute(model, "unix:gid"),
+                    LinkOption.NOFOLLOW_LINKS);
         }
     }
 }

@@ -243,8 +243,15 @@ final class ServiceCreate implements Command {
     /// A name alone takes the operator's own value, as docker does.
     static List<String> environment(Call call, List<String> words) {
         return words.stream()
-                .filter(word -> word.contains("=") || call.io().env().containsKey(word))
-                .map(word -> word.contains("=") ? word : word + "=" + call.io().env().get(word))
+                .flatMap(word ->
+                        word.contains("=")
+                                ? Stream.of(word)
+                                : call
+                                        .io()
+                                        .environment()
+                                        .deploymentVariable(word)
+                                        .map(value -> word + "=" + value)
+                                        .stream())
                 .toList();
     }
 

@@ -73,7 +73,7 @@ public final class TaskConsole {
                 .flatMap(each ->
                         each.contains("=")
                                 ? Stream.of(each)
-                                : Stream.ofNullable(call.io().env().get(each))
+                                : call.io().environment().deploymentVariable(each).stream()
                                         .map(value -> each + "=" + value))
                 .toList();
     }

@@ -69,6 +69,7 @@ final class StarterFile {
         if (call.access().writes()) {
             call.prompt().confirm("Write " + path + "?");
             try {
+                call.io().environment().expectFile(path);
                 Files.writeString(path, text, StandardOpenOption.CREATE_NEW);
             } catch (IOException e) {
                 throw new BeltException.OperationFailed(

@@ -13,14 +13,21 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// A path of this host. Archives are made and unpacked by this host's `tar`.
 public final class LocalEnd implements End {
     private final Path path;
+    private final Consumer<Path> beforeWriting;
     private final List<Process> running = new ArrayList<>();
 
     public LocalEnd(Path path) {
+        this(path, _ -> {});
+    }
+
+    public LocalEnd(Path path, Consumer<Path> beforeWriting) {
         this.path = path;
+        this.beforeWriting = beforeWriting;
     }
 
     @Override
@@ -90,6 +97,7 @@ public final class LocalEnd implements End {
     @Override
     public void write(Found source, String name, InputStream content) throws InterruptedException {
         Path to = Files.isDirectory(path) ? path.resolve(name) : path;
+        beforeWriting.accept(to);
         try (content) {
             if (source.kind() == Kind.FOLDER) {
                 Files.createDirectories(to);

@@ -62,7 +62,10 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
         List<Path> given =
                 !request.envFiles().isEmpty()
                         ? request.envFiles()
-                        : environment.variable("COMPOSE_ENV_FILES").stream()
+                        : environment
+                                .deploymentVariable("COMPOSE_ENV_FILES")
+                                .filter(names -> !names.isEmpty())
+                                .stream()
                                 .flatMap(list -> Stream.of(list.split(",")))
                                 .map(environment::path)
                                 .toList();
@@ -105,10 +108,7 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
     }
 
     static Variables variables(Environment environment, Findings findings, List<Path> envFiles) {
-        return new Variables(
-                        Tool.COMPOSE,
-                        findings,
-                        name -> Optional.ofNullable(environment.env().get(name)))
+        return new Variables(Tool.COMPOSE, findings, environment::deploymentVariable)
                 .withFiles(envFiles);
     }
 
@@ -123,7 +123,10 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
     }
 
     private static List<Path> dotEnvFiles(Environment environment, Path... directories) {
-        if (environment.variable("COMPOSE_DISABLE_ENV_FILE").orElse("").matches("(?i)1|t|true")) {
+        if (environment
+                .deploymentVariable("COMPOSE_DISABLE_ENV_FILE")
+                .orElse("")
+                .matches("(?i)1|t|true")) {
             return List.of();
         }
         return Stream.of(directories)

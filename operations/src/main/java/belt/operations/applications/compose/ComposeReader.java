@@ -91,9 +91,7 @@ public final class ComposeReader {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
         Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
         var findings = Findings.none();
-        var outside =
-                new Variables(
-                        tool, findings, name -> Optional.ofNullable(environment.env().get(name)));
+        var outside = new Variables(tool, findings, environment::deploymentVariable);
         Project project =
                 new Project(tool, folder, outside, findings).within(folder, variableFiles);
         return read(project, Tool.STACK, List.of());

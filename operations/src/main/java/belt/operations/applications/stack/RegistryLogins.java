@@ -8,6 +8,7 @@ import belt.model.image.ImageName;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Programs;
+import belt.operations.workspace.invocation.Sudo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,23 +33,49 @@ public final class RegistryLogins {
     private final Environment environment;
     private final JsonObject config;
 
-    private RegistryLogins(Environment environment, JsonObject config) {
+    /// The words before a credential helper's command.
+    private final List<String> launcher;
+
+    private RegistryLogins(Environment environment, List<String> launcher) {
         this.environment = environment;
-        this.config = config;
+        this.launcher = launcher;
+        this.config = readConfig(environment);
     }
 
-    private static RegistryLogins of(Environment environment) {
+    /// Under sudo, the user's login is preferred to root's, which `sudo docker login` stores.
+    private static JsonObject find(Environment environment, String registry)
+            throws InterruptedException {
+        Sudo sudo = environment.sudo().orElse(null);
+        if (sudo == null) {
+            return new RegistryLogins(environment, List.of()).read(registry);
+        }
+        Environment user = environment.withEnv(sudo.userEnv());
+        JsonObject login = new RegistryLogins(user, sudo.asUser(environment)).read(registry);
+        return hasSecret(login) || configFile(user).equals(configFile(environment))
+                ? login
+                : new RegistryLogins(environment, List.of()).read(registry);
+    }
+
+    private static boolean hasSecret(JsonObject login) {
+        return login.has("password") || login.has("identitytoken");
+    }
+
+    private static Path configFile(Environment environment) {
         Path folder =
                 environment
                         .variable("DOCKER_CONFIG")
                         .map(Path::of)
                         .orElseGet(() -> environment.userHome().resolve(".docker"));
-        Path file = folder.resolve("config.json");
+        return folder.resolve("config.json");
+    }
+
+    private static JsonObject readConfig(Environment environment) {
+        Path file = configFile(environment);
         if (!Files.exists(file)) {
-            return new RegistryLogins(environment, JsonObject.empty());
+            return JsonObject.empty();
         }
         try {
-            return new RegistryLogins(environment, JsonObject.parse(Files.readAllBytes(file)));
+            return JsonObject.parse(Files.readAllBytes(file));
         } catch (IOException _) { // its message may quote a password
             throw new BeltException.MissingCredentials(
                     StackProblem.LOGIN, "docker's configuration " + file + " cannot be read");
@@ -61,11 +87,14 @@ public final class RegistryLogins {
     /// @throws BeltException.MissingCredentials if docker's configuration, or a program that it names, cannot be read
     public static Map<String, Secret> of(Environment environment, StackSpec spec)
             throws InterruptedException {
-        return of(environment)
-                .of(
-                        Stream.concat(spec.images().stream(), spec.baseImages())
-                                .map(ImageName::tagged)
-                                .collect(Collectors.toSet()));
+        var logins = new HashMap<String, Secret>();
+        for (String image :
+                Stream.concat(spec.images().stream(), spec.baseImages())
+                        .map(ImageName::tagged)
+                        .collect(Collectors.toSet())) {
+            logins.put(image, of(environment, image));
+        }
+        return logins;
     }
 
     /// The logins that exist for a stack's images, by image. One that cannot be read is only a warning, because the images may be public.
@@ -81,8 +110,8 @@ public final class RegistryLogins {
         var logins = new HashMap<String, Secret>();
         for (Map.Entry<String, List<String>> each : byRegistry.entrySet()) {
             try {
-                JsonObject login = of(environment).read(each.getKey());
-                if (login.has("password") || login.has("identitytoken")) {
+                JsonObject login = find(environment, each.getKey());
+                if (hasSecret(login)) {
                     each.getValue().forEach(image -> logins.put(image, encode(login)));
                 }
             } catch (BeltException.MissingCredentials e) {
@@ -94,19 +123,7 @@ public final class RegistryLogins {
 
     /// The login for one image.
     public static Secret of(Environment environment, String image) throws InterruptedException {
-        return of(environment).login(ImageName.registry(ImageName.tagged(image)));
-    }
-
-    private Map<String, Secret> of(Set<String> images) throws InterruptedException {
-        var logins = new HashMap<String, Secret>();
-        for (String image : images) {
-            logins.put(image, login(ImageName.registry(image)));
-        }
-        return logins;
-    }
-
-    private Secret login(String registry) throws InterruptedException {
-        return encode(read(registry));
+        return encode(find(environment, ImageName.registry(ImageName.tagged(image))));
     }
 
     private JsonObject read(String registry) throws InterruptedException {
@@ -161,7 +178,9 @@ public final class RegistryLogins {
                                                 + program
                                                 + ", which is not on your PATH"));
         var builder =
-                new ProcessBuilder(path.toString(), "get")
+                new ProcessBuilder(
+                                Stream.concat(launcher.stream(), Stream.of(path.toString(), "get"))
+                                        .toList())
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(environment.env());

@@ -22,13 +22,26 @@ import java.util.Optional;
 /// @param clock the time
 /// @param in standard input, for files named `-`
 /// @param terminal for programs that ask by themselves
+/// @param sudo present if belt runs as root on behalf of a user
 public record Environment(
         Map<String, String> env,
         Path directory,
         Path home,
         InstantSource clock,
         InputStream in,
-        Terminal terminal) {
+        Terminal terminal,
+        Optional<Sudo> sudo) {
+
+    /// Without sudo.
+    public Environment(
+            Map<String, String> env,
+            Path directory,
+            Path home,
+            InstantSource clock,
+            InputStream in,
+            Terminal terminal) {
+        this(env, directory, home, clock, in, terminal, Optional.empty());
+    }
 
     /// The operator's terminal.
     public interface Terminal {
@@ -52,6 +65,12 @@ public record Environment(
         return Optional.ofNullable(env.get(name)).filter(value -> !value.isEmpty());
     }
 
+    /// A variable that affects what is deployed, with the value that it had before sudo. The value may be empty.
+    public Optional<String> deploymentVariable(String name) {
+        Optional<String> current = Optional.ofNullable(env.get(name));
+        return sudo.isPresent() ? sudo.get().deploymentVariable(name, current) : current;
+    }
+
     /// The credential that replaces the folder `.belt/`, if one is set.
     public Optional<PipelineCredential> findCredential() {
         return variable(PipelineCredential.VARIABLE).map(PipelineCredential::decode);
@@ -59,9 +78,15 @@ public record Environment(
 
     /// The workspace of the credential, or else of the working directory.
     public Workspace workspace(Access access) {
-        return findCredential()
-                .map(credential -> credential.workspace(xdg("XDG_CACHE_HOME", ".cache"), access))
-                .orElseGet(() -> Workspace.find(directory, access));
+        Workspace workspace =
+                findCredential()
+                        .map(credential ->
+                                credential.workspace(xdg("XDG_CACHE_HOME", ".cache"), access))
+                        .orElseGet(() -> Workspace.find(directory, access));
+        if (sudo.isPresent() && access.writes()) {
+            sudo.get().files().expectWorkspace(workspace.folder());
+        }
+        return workspace;
     }
 
     /// The named cluster of the workspace, or else the one in use.
@@ -81,7 +106,12 @@ public record Environment(
     public Environment with(String name, String value) {
         var changed = new HashMap<>(env);
         changed.put(name, value);
-        return new Environment(Map.copyOf(changed), directory, home, clock, in, terminal);
+        return withEnv(changed);
+    }
+
+    /// The same with other variables.
+    public Environment withEnv(Map<String, String> other) {
+        return new Environment(Map.copyOf(other), directory, home, clock, in, terminal, sudo);
     }
 
     /// The operator's home directory.
@@ -101,10 +131,21 @@ public record Environment(
                 .resolve("belt");
     }
 
-    /// Reads a path that the operator wrote: relative to the working directory, `~/` allowed.
+    /// Reads a path that the operator wrote: relative to the working directory, `~/` allowed. Under sudo, what the command creates there
+    /// will belong to the user.
     public Path path(String text) {
-        return text.startsWith("~/")
-                ? userHome().resolve(text.substring(2))
-                : directory.resolve(text).normalize();
+        Path path =
+                text.startsWith("~/")
+                        ? userHome().resolve(text.substring(2))
+                        : directory.resolve(text).normalize();
+        expectFile(path);
+        return path;
+    }
+
+    /// Announces a file or directory that the command may create, so that it belongs to the user under sudo.
+    public void expectFile(Path path) {
+        if (sudo.isPresent()) {
+            sudo.get().files().expect(path);
+        }
     }
 }

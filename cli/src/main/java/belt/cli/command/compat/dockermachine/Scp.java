@@ -221,6 +221,7 @@ final class Scp implements Command {
         @Override
         public void run(CopyPath path, End there) throws InterruptedException {
             Path own = folder.resolve(Objects.requireNonNull(path.machine()).name());
+            call.io().environment().expectFile(own);
             End.Found found = there.look();
             requireCopyable(call, call.argument(0), found);
             try {
@@ -231,7 +232,7 @@ final class Scp implements Command {
                         "cannot create directory " + own + ": " + FileFailure.reason(e),
                         e);
             }
-            try (End here = new LocalEnd(own)) {
+            try (End here = new LocalEnd(own, call.io().environment()::expectFile)) {
                 there.copyTo(here, found, path.name());
             }
         }
@@ -359,7 +360,8 @@ final class Scp implements Command {
     private End open(Call call, Fleet fleet, CopyPath copyPath) throws InterruptedException {
         Machine machine = copyPath.machine();
         if (machine == null) {
-            return new LocalEnd(call.io().path(copyPath.path()));
+            return new LocalEnd(
+                    call.io().path(copyPath.path()), call.io().environment()::expectFile);
         }
         var client =
                 new AccessWiring(call.invocation(), fleet.clusterContext().cluster())

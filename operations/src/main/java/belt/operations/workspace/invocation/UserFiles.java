@@ -1,0 +1,116 @@
+package belt.operations.workspace.invocation;
+
+import belt.core.FileFailure;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Gives the files that a command writes under sudo to the user who ran it. Only places where that user can create files are affected, and
+/// links are never followed. Thread-safe.
+public final class UserFiles {
+    /// The rest of the local provider's directory holds the machines' file systems, whose owners must not change.
+    private static final Set<String> LOCAL_RECORDS = Set.of("machines", "locks");
+
+    private final int uid;
+    private final int gid;
+    private final Consumer<String> warnings;
+    private final Set<Path> outputs = ConcurrentHashMap.newKeySet();
+    private final Set<Path> workspaces = ConcurrentHashMap.newKeySet();
+
+    UserFiles(int uid, int gid, Consumer<String> warnings) {
+        this.uid = uid;
+        this.gid = gid;
+        this.warnings = warnings;
+    }
+
+    /// Registers a path before the command may create or replace it.
+    void expect(Path path) {
+        if (isFree(path)
+                || (isUsers(path) && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))) {
+            outputs.add(path);
+        }
+    }
+
+    /// Registers a `.belt` directory, including what earlier commands have left in it.
+    void expectWorkspace(Path directory) {
+        if (isFree(directory) || isUsers(directory)) {
+            workspaces.add(directory);
+        }
+    }
+
+    /// Changes the owners. Call this before the process ends.
+    public void handOver() {
+        if (uid != 0) {
+            outputs.forEach(path -> handOver(path, _ -> true));
+            workspaces.forEach(top -> handOver(top, path -> !isMachineData(top.relativize(path))));
+        }
+    }
+
+    private static boolean isMachineData(Path relative) {
+        return relative.getNameCount() > 2
+                && relative.getName(1).toString().equals("local")
+                && !LOCAL_RECORDS.contains(relative.getName(2).toString());
+    }
+
+    private void handOver(Path path, Predicate<Path> included) {
+        try {
+            Map<String, Object> file = attributes(path);
+            boolean directory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+            if (directory) {
+                try (DirectoryStream<Path> entries =
+                        Files.newDirectoryStream(path, included::test)) {
+                    entries.forEach(entry -> handOver(entry, included));
+                }
+            }
+            // A file with a second name also exists somewhere else.
+            if (number(file, "uid") == 0 && (directory || number(file, "nlink") == 1)) {
+                Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
+            }
+        } catch (NoSuchFileException _) {
+            // The command did not write it, or has removed it.
+        } catch (IOException e) {
+            warnings.accept(path + " still belongs to root: " + FileFailure.reason(e));
+        }
+    }
+
+    /// Whether nothing is at this path, and the user could create it.
+    private boolean isFree(Path path) {
+        Path parent = path.getParent();
+        if (parent == null || !Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        try {
+            Map<String, Object> directory = attributes(parent.toRealPath());
+            int writable = number(directory, "gid") == gid ? 0022 : 0002;
+            return number(directory, "uid") == uid || (number(directory, "mode") & writable) != 0;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private boolean isUsers(Path path) {
+        try {
+            return number(attributes(path), "uid") == uid;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Map<String, Object> attributes(Path path) throws IOException {
+        return Files.readAttributes(path, "unix:uid,gid,mode,nlink", LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static int number(Map<String, Object> attributes, String name) {
+        return (Integer) Objects.requireNonNull(attributes.get(name));
+    }
+}

@@ -1,0 +1,165 @@
+package belt.operations.workspace.invocation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import belt.core.Secret;
+import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.workspace.state.Access;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SudoTest {
+    private static final int NOBODY = 65534;
+    private static final Map<String, String> ROOT =
+            Map.of(
+                    "SUDO_UID",
+                    "65534",
+                    "SUDO_GID",
+                    "65534",
+                    "HOME",
+                    "/root",
+                    "PATH",
+                    "/usr/bin:/bin",
+                    "PORT",
+                    "2");
+    private static final Map<String, String> USER =
+            Map.of(
+                    "HOME",
+                    "/home/a",
+                    "TAG",
+                    "v1",
+                    "PORT",
+                    "1",
+                    "LD_PRELOAD",
+                    "a.so",
+                    "PYTHONPATH",
+                    "/a");
+
+    @TempDir private Path directory;
+    private final List<String> warnings = new ArrayList<>();
+
+    private Environment environment(Optional<SudoCaller> caller) {
+        var sudo = new Sudo(ROOT, caller, warnings::add);
+        var terminal =
+                new Environment.Terminal() {
+                    @Override
+                    public boolean interactive() {
+                        return false;
+                    }
+
+                    @Override
+                    public Environment.Turn take() {
+                        return () -> {};
+                    }
+                };
+        return new Environment(
+                sudo.restored(),
+                directory,
+                directory,
+                InstantSource.system(),
+                InputStream.nullInputStream(),
+                terminal,
+                Optional.of(sudo));
+    }
+
+    private void giveDirectoryToUser() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Files.setAttribute(directory, "unix:uid", NOBODY);
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    @Test
+    void deploymentsSeeTheUsersVariablesButRootsProgramsLoadNothingOfTheirs() {
+        Environment environment = environment(Optional.of(new SudoCaller(USER, true)));
+        assertThat(environment.env())
+                .containsAllEntriesOf(ROOT)
+                .containsEntry("TAG", "v1")
+                .doesNotContainKeys("LD_PRELOAD", "PYTHONPATH");
+        assertThat(environment.deploymentVariable("HOME")).contains("/home/a");
+        assertThat(environment.deploymentVariable("PYTHONPATH")).contains("/a");
+        assertThat(environment.deploymentVariable("PORT")).contains("2");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void warnsOfVariablesThatItCannotRestore() {
+        Environment inScript = environment(Optional.of(new SudoCaller(USER, false)));
+        assertThat(inScript.deploymentVariable("TAG")).isEmpty();
+        assertThat(inScript.deploymentVariable("NEVER_SET")).isEmpty();
+        assertThat(warnings).singleElement().asString().contains("TAG").doesNotContain("v1");
+        assertThat(environment(Optional.empty()).deploymentVariable("TAG")).isEmpty();
+        assertThat(warnings).hasSize(2);
+    }
+
+    @Test
+    void handsOverNewFilesButNeitherDisksNorTheTargetsOfLinks() throws IOException {
+        giveDirectoryToUser();
+        Environment environment = environment(Optional.empty());
+        write("roots/linked", "");
+        Path shared = write("shared", "");
+        Path roots = environment.path("roots");
+        environment.expectFile(roots.resolve("new"));
+        Path state = environment.workspace(Access.READ_WRITE).folder();
+        List<Path> own =
+                List.of(
+                        Files.createFile(environment.path("plan.json")),
+                        write(".belt/a/pki/key", ""),
+                        write(".belt/a/local/machines/n1", ""),
+                        state);
+        List<Path> others =
+                List.of(
+                        roots,
+                        shared,
+                        roots.resolve("linked"),
+                        write("roots/new", ""),
+                        write(".belt/a/local/disks/n1/passwd", ""));
+        Files.createSymbolicLink(state.resolve("soft"), roots);
+        Files.createLink(state.resolve("hard"), shared);
+        environment.sudo().orElseThrow().files().handOver();
+        assertThat(own)
+                .allSatisfy(
+                        path -> assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(NOBODY));
+        assertThat(others)
+                .allSatisfy(path -> assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(0));
+    }
+
+    @Test
+    void runsTheUsersCredentialHelperAsTheUser() throws Exception {
+        giveDirectoryToUser();
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv");
+        write(".docker/config.json", "{\"credsStore\": \"test\"}");
+        Path helper =
+                write(
+                        "docker-credential-test",
+                        """
+                        #!/bin/sh
+                        printf '{"Username": "uid %s", "Secret": "%s"}' "$(id -u)" "$(cat)"
+                        """);
+        Files.setPosixFilePermissions(helper, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var user = Map.of("HOME", directory.toString(), "PATH", directory + ":/usr/bin:/bin");
+        Secret login =
+                RegistryLogins.of(
+                        environment(Optional.of(new SudoCaller(user, true))), "registry.test/app");
+        assertThat(Base64.getUrlDecoder().decode(login.reveal()))
+                .asString(StandardCharsets.UTF_8)
+                .contains("uid 65534");
+    }
+}
