@@ -5,6 +5,7 @@ import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
@@ -65,6 +66,9 @@ import belt.operations.machines.firewall.FirewallProblem;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.History;
+import belt.operations.workspace.state.Workspace;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -232,10 +236,15 @@ public final class Belt {
             endEcho = loggers.echoTo(io.err());
         }
         sayUseless(call);
+        Path keys = io.directory().resolve(Workspace.FOLDER);
+        boolean hadKeys = Files.exists(keys);
         int exit;
         try (call) {
             exit = execute(command, call);
         } finally {
+            if (!hadKeys && Files.exists(keys)) {
+                KeyExposureGuard.warn(call);
+            }
             call.out().endResults();
         }
         PlanInputs.planned(call.out().plannedChanges());

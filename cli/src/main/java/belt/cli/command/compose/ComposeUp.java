@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.LogPrinter;
@@ -57,6 +58,7 @@ final class ComposeUp implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        KeyExposureGuard.offerFix(call);
         DeployOptions.Deployment deployment =
                 deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));
         StackSpec spec = deployment.project().spec();

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -74,6 +75,7 @@ public final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
+        KeyExposureGuard.warn(call);
         StackSpec read =
                 ProjectConverter.convert(name, compose.read(call), call.io().environment());
         read.source().notices().forEach(call.out()::warn);

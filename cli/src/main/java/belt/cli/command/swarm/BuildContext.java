@@ -1,7 +1,7 @@
 package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
-import java.io.IOException;
+import belt.operations.applications.image.KeyExposure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.Set;
 /// Warns where docker would send belt's folder, with the cluster's keys, to an engine as part of a build.
 final class BuildContext {
     private static final Set<String> BUILDERS = Set.of("build", "buildx", "builder", "image");
-    private static final Set<String> EVERYTHING = Set.of("*", "**", ".*", ".*/");
 
     private BuildContext() {}
 
@@ -21,27 +20,13 @@ final class BuildContext {
         }
         Path folder = call.workspace().folder();
         Path context = call.io().path(words.getLast()).toAbsolutePath().normalize();
-        if (Files.isDirectory(folder)
-                && folder.startsWith(context)
-                && !isIgnored(context.resolve(".dockerignore"))) {
+        if (Files.isDirectory(folder) && KeyExposure.find(folder, context).isPresent()) {
             call.out()
                     .warn(
                             "the build context includes "
                                     + folder
                                     + ", which contains this cluster's keys: add .belt to "
                                     + context.resolve(".dockerignore"));
-        }
-    }
-
-    private static boolean isIgnored(Path file) {
-        try {
-            return Files.exists(file)
-                    && Files.readAllLines(file).stream()
-                            .map(line -> line.strip().replaceFirst("^(\\*\\*)?/", ""))
-                            .anyMatch(
-                                    line -> line.startsWith(".belt") || EVERYTHING.contains(line));
-        } catch (IOException e) {
-            return true; // docker itself reports the mistake
         }
     }
 }

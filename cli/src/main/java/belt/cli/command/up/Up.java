@@ -3,6 +3,7 @@ package belt.cli.command.up;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
@@ -64,6 +65,7 @@ final class Up implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterFile file = StarterFile.offer(call).orElseGet(() -> FileArgument.read(call));
+        KeyExposureGuard.offerFix(call);
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =
                 ComposePart.of(
