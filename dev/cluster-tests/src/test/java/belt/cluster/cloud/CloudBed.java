@@ -37,16 +37,16 @@ public final class CloudBed {
     private final FakeDigitalOcean ocean = FakeDigitalOcean.start(InstantSource.system());
     private final FakeHetzner hetzner = new FakeHetzner(InstantSource.system(), Optional.empty());
     private final Datacentre.Ground ground;
-    private final Services services;
-    private final Laptop laptop;
+    private final NetworkBed network;
     private final List<Datacentre> clouds;
     private final Map<String, String> environment;
     private @Nullable OwnServer server;
 
-    private CloudBed(Datacentre.Ground ground) throws InterruptedException {
+    private CloudBed(NetworkBed network, Datacentre.Ground ground) throws InterruptedException {
         this.ground = ground;
-        services = Services.start(ground.internet(), ground.image().packages());
-        laptop = Laptop.connect(ground.internet());
+        this.network = network;
+        Services services = network.services();
+        services.servePackages(ground.image().packages());
         ec2.route(addresses(Wiring.INSTANCES));
         ec2.faults().delay(CHANGE);
         ocean.route(addresses(Wiring.DROPLETS));
@@ -57,7 +57,8 @@ public final class CloudBed {
                         Datacentre.open(ground, Wiring.EC2, ec2::guests),
                         Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests),
                         Datacentre.open(ground, Wiring.HETZNER, hetzner::guests));
-        environment =
+        environment = new TreeMap<>(network.environment());
+        environment.putAll(
                 Map.ofEntries(
                         Map.entry(
                                 "AWS_ENDPOINT_URL_EC2",
@@ -72,28 +73,24 @@ public final class CloudBed {
                         Map.entry(
                                 "HCLOUD_ENDPOINT", services.publish(hetzner.endpoint()).toString()),
                         Map.entry("HCLOUD_TOKEN", FakeHetzner.TOKEN),
-                        Map.entry("BELT_ADDRESS_URL", Services.OWN_ADDRESS),
-                        Map.entry("NO_PROXY", "*"),
-                        Map.entry("no_proxy", "*"));
+                        Map.entry("BELT_ADDRESS_URL", Services.OWN_ADDRESS)));
     }
 
     /// @param clone the clone of belt
     /// @param folder for the machines' disks
     public static CloudBed start(Path clone, Path folder, Condition... wanted)
             throws IOException, InterruptedException {
-        Laptop.requireNoNetwork();
+        Laptop.requireIsolation();
         Image image = Image.ensure(clone);
         Set<Condition> conditions = Set.copyOf(List.of(wanted));
         if (conditions.contains(Condition.NO_ENGINE)) {
             image = image.withoutEngine(clone);
         }
+        NetworkBed network = NetworkBed.start(folder, wanted);
         return new CloudBed(
+                network,
                 new Datacentre.Ground(
-                        Internet.create(conditions.contains(Condition.DISTANCE)),
-                        image,
-                        Files.createDirectories(folder),
-                        new AtomicInteger(),
-                        conditions));
+                        network.internet(), image, folder, new AtomicInteger(), conditions));
     }
 
     /// No address is given out twice.
@@ -104,7 +101,11 @@ public final class CloudBed {
 
     /// The variables that lead belt to these clouds.
     public Map<String, String> environment() {
-        return environment;
+        return Map.copyOf(environment);
+    }
+
+    public NetworkBed network() {
+        return network;
     }
 
     public FakeEc2 ec2() {
@@ -130,7 +131,7 @@ public final class CloudBed {
     ///
     /// @param address {@link #OPERATOR}, or one from 198.51.100.16 to 198.51.100.63
     public void moveOperator(String address) throws InterruptedException {
-        laptop.moveTo(address);
+        network.laptop().moveTo(address);
     }
 
     /// The server in the office; the first call boots it.
@@ -191,8 +192,6 @@ public final class CloudBed {
         if (server != null) {
             server.remove();
         }
-        laptop.disconnect();
-        services.close();
-        ground.internet().remove();
+        network.close();
     }
 }

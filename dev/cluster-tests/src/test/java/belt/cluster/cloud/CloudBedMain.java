@@ -10,7 +10,7 @@ public final class CloudBedMain {
     private CloudBedMain() {}
 
     /// @param args the clone, a folder for the disks, a seed or nothing, {@link Condition}s separated by blanks,
-    ///     the command and its arguments
+    ///     whether to start the clouds, the command and its arguments
     public static void main(String[] args) throws IOException, InterruptedException {
         // The servers of a bed that failed to close would keep the JVM alive.
         Thread.currentThread()
@@ -23,21 +23,48 @@ public final class CloudBedMain {
                         .filter(name -> !name.isEmpty())
                         .map(Condition::valueOf)
                         .toArray(Condition[]::new);
-        CloudBed bed = CloudBed.start(Path.of(args[0]), Path.of(args[1]), conditions);
-        int code;
+        var command = new ProcessBuilder(List.of(args).subList(5, args.length)).inheritIO();
+        Path folder = Path.of(args[1]);
+        System.exit(
+                Boolean.parseBoolean(args[4])
+                        ? runWithClouds(
+                                command,
+                                CloudBed.start(Path.of(args[0]), folder, conditions),
+                                args[2])
+                        : runWithoutClouds(command, NetworkBed.start(folder, conditions)));
+    }
+
+    private static int runWithClouds(ProcessBuilder command, CloudBed bed, String seed)
+            throws IOException, InterruptedException {
         try {
-            if (!args[2].isEmpty()) {
-                bed.misbehave(Long.parseLong(args[2]));
+            if (!seed.isEmpty()) {
+                bed.misbehave(Long.parseLong(seed));
             }
-            var command = new ProcessBuilder(List.of(args).subList(4, args.length)).inheritIO();
             command.environment().putAll(bed.environment());
             command.environment().put("SERVER_KEY", bed.ownServer().key().toString());
             command.environment().put("SERVER_ADDRESS", OwnServer.SSH);
             command.environment().put("SERVER_USER", OwnServer.USER);
-            code = command.start().waitFor();
+            return run(command, bed.network());
         } finally {
             bed.close();
         }
-        System.exit(code);
+    }
+
+    private static int runWithoutClouds(ProcessBuilder command, NetworkBed bed)
+            throws IOException, InterruptedException {
+        try {
+            command.environment().putAll(bed.environment());
+            return run(command, bed);
+        } finally {
+            bed.close();
+        }
+    }
+
+    private static int run(ProcessBuilder command, NetworkBed bed)
+            throws IOException, InterruptedException {
+        try (var control = new RegistryControl(bed)) {
+            command.environment().put("BED_CONTROL", control.url());
+            return command.start().waitFor();
+        }
     }
 }

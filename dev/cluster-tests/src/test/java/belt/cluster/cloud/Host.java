@@ -33,7 +33,20 @@ record Host(GuestMachine machine, Image image) {
                 Map.of(
                         "disable_root", !user.equals("root"),
                         "system_info", Map.of("default_user", Map.of("name", user))));
+        useInternet(machine.layer());
         return new Host(machine, image);
+    }
+
+    /// Gives the machine the test bed's name server and certificate authority.
+    private static void useInternet(Path layer) throws IOException {
+        Files.writeString(
+                layer.resolve("etc/resolv.conf"), "nameserver " + Services.ADDRESS + "\n");
+        String authority = Files.readString(Laptop.AUTHORITY);
+        Path trusted = Files.createDirectories(layer.resolve("etc/ssl/certs"));
+        Files.writeString(trusted.resolve("ca-certificates.crt"), authority);
+        // update-ca-certificates rebuilds the bundle from this directory.
+        Path local = Files.createDirectories(layer.resolve("usr/local/share/ca-certificates"));
+        Files.writeString(local.resolve("belt-test-bed.crt"), authority);
     }
 
     /// A namespace for a host. The bed has no metadata service, and nothing is sent in search of one.

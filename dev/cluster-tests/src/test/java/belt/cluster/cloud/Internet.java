@@ -39,8 +39,9 @@ final class Internet {
                 link add %1$s address 02:00:00:00:00:01 up type bridge ageing_time 8640000
                 addr add %2$s/24 dev %1$s
                 route add 203.0.113.0/24 dev %1$s
+                addr add %3$s/64 dev %1$s nodad
                 """
-                        .formatted(PUBLIC, Services.ADDRESS));
+                        .formatted(PUBLIC, Services.ADDRESS, Services.ADDRESS_V6));
         return new Internet(namespace, distant ? LongDistanceLink.start(namespace) : null);
     }
 

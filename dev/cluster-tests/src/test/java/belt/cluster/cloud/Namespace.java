@@ -14,6 +14,7 @@ record Namespace(String name) {
         Command.of("ip", "netns", "add", name).output();
         var made = new Namespace(name);
         made.set("ipv4.ip_forward=0", "ipv4.conf.all.rp_filter=0", "ipv4.conf.default.rp_filter=0");
+        made.set("ipv6.conf.default.accept_dad=0");
         made.ip("link set lo up");
         return made;
     }

@@ -1,45 +1,84 @@
 package belt.cluster.cloud;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 
-/// What belt and its machines expect of the internet: packages, the vendors' APIs, and a service that tells a caller its address.
+/// What belt and its machines expect of the internet: packages, downloads, registries, the vendors' APIs, and a service that
+/// tells a caller its address.
 final class Services implements AutoCloseable {
     static final String ADDRESS = "198.51.100.1";
     static final String APT = "http://" + ADDRESS + "/apt";
     static final String OWN_ADDRESS = "http://" + ADDRESS + "/address";
+    static final String ADDRESS_V6 = "2001:db8::1";
+    static final String PROXY = "proxy.test";
 
-    private final HttpServer server;
+    /// The only name without an IPv4 address.
+    static final String DOWNLOADS_V6 = "ipv6.downloads.test";
 
+    static final List<String> NAMES =
+            List.of(
+                    "downloads.test",
+                    DOWNLOADS_V6,
+                    PROXY,
+                    Registry.PRIVATE,
+                    Registry.HUB,
+                    Registry.HUB_TOKENS,
+                    "index.docker.io");
+
+    private final List<HttpServer> servers;
     private final Namespace namespace;
     private final List<TcpRelay> relays = new ArrayList<>();
 
-    private Services(HttpServer server, Namespace namespace) {
+    private Services(List<HttpServer> servers, Namespace namespace) {
         this.namespace = namespace;
-        this.server = server;
+        this.servers = servers;
     }
 
-    static Services start(Internet internet, Path packages) throws InterruptedException {
-        HttpServer server =
-                internet.namespace()
-                        .kernel()
-                        .call(() -> HttpServer.create(new InetSocketAddress(ADDRESS, 80), 0));
-        server.createContext("/apt/", exchange -> sendFile(exchange, packages));
-        server.createContext("/address", Services::tellAddress);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.start();
-        return new Services(server, internet.namespace());
+    static Services start(
+            Internet internet, Certificates certificates, Registry hub, Registry privateRegistry)
+            throws InterruptedException {
+        Namespace namespace = internet.namespace();
+        HttpServer http =
+                namespace.kernel().call(() -> HttpServer.create(new InetSocketAddress(80), 0));
+        HttpsServer https =
+                namespace.kernel().call(() -> HttpsServer.create(new InetSocketAddress(443), 0));
+        https.setHttpsConfigurator(new HttpsConfigurator(certificates.tls()));
+        HttpHandler registries =
+                exchange -> {
+                    String host = exchange.getRequestHeaders().getFirst("Host");
+                    (Registry.PRIVATE.equals(host) ? privateRegistry : hub).answer(exchange);
+                };
+        https.createContext("/v2/", registries);
+        https.createContext("/token", registries);
+        var services = new Services(List.of(http, https), namespace);
+        services.serve("/address", Services::tellAddress);
+        for (HttpServer server : services.servers) {
+            server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+            server.start();
+        }
+        return services;
+    }
+
+    void serve(String path, HttpHandler handler) {
+        servers.forEach(server -> server.createContext(path, handler));
+    }
+
+    /// Serves an apt source at {@link #APT}.
+    void servePackages(Path packages) {
+        serve("/apt/", exchange -> sendFile(exchange, packages));
     }
 
     /// Makes a server on loopback reachable at a public address, for the operator and for machines.
@@ -68,16 +107,13 @@ final class Services implements AutoCloseable {
     }
 
     private static void tellAddress(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String line = exchange.getRemoteAddress().getAddress().getHostAddress() + "\n";
-            exchange.sendResponseHeaders(200, line.length());
-            exchange.getResponseBody().write(line.getBytes(StandardCharsets.US_ASCII));
-        }
+        Replies.text(
+                exchange, 200, exchange.getRemoteAddress().getAddress().getHostAddress() + "\n");
     }
 
     @Override
     public void close() {
-        server.stop(0);
+        servers.forEach(server -> server.stop(0));
         relays.forEach(TcpRelay::close);
     }
 }
