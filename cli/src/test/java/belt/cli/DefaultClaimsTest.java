@@ -13,6 +13,8 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -325,6 +327,61 @@ class DefaultClaimsTest {
         assertThat(explanation)
                 .contains("--no-copy shop_data newer")
                 .doesNotContain("shop_data older");
+    }
+
+    @Test
+    void noCommandStartsATaskBesideAContainerOfDockerCompose() throws IOException {
+        var disk = joinHolder(new LocalVolume("shop_data", false, VolumeIdentity.create(), false));
+        NodeVolumes idle = Objects.requireNonNull(disk.get());
+        NodeVolumes busy =
+                idle.withWriters(
+                        new VolumeWriters(
+                                List.of(
+                                        new VolumeWriter(
+                                                "shop_data", "shop-db-1", false, "shop_db", "")),
+                                List.of()));
+        String problem = "container shop-db-1 on holder is writing to volume shop_data";
+        disk.set(busy);
+        deploy(10, DB.formatted(""), "--plan");
+        belt(10, "compose -p shop up -d --pull never");
+        assertThat(run.err).contains(problem);
+        assertThat(nodes.api().services().list()).isEmpty();
+        assertThat(nodes.api().volumes().claims()).isEmpty();
+
+        disk.set(idle);
+        deploy(0, DB.formatted(""), "");
+        String task = nodes.awaitRunning("shop_db", 1).getFirst().id();
+        disk.set(busy);
+        deploy(0, DB.formatted(""), "");
+        assertThat(run.err).contains(problem);
+        deploy(10, DB.formatted("").replace("image: db", "image: next"), "");
+        belt(10, "service update --force shop_db");
+        belt(10, "compose -p shop restart");
+        belt(10, "compose -p shop run -d --pull never db");
+        belt(0, "service update -d --label-add team=a shop_db");
+        assertThat(nodes.awaitRunning("shop_db", 1).getFirst().id()).isEqualTo(task);
+
+        deploy(0, DB.formatted("x-belt: {overlap: true}").replace("image: db", "image: next"), "");
+        assertThat(run.err).doesNotContain(problem);
+        belt(0, "compose -p shop run -d --pull never db");
+    }
+
+    @Test
+    void aClaimDoesNotMoveToAVolumeThatAContainerIsWriting() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        String task = nodes.awaitRunning("shop_db", 1).getFirst().id();
+        var disk = joinHolder(new LocalVolume("shop_data", false, null, false));
+        disk.set(
+                Objects.requireNonNull(disk.get())
+                        .withWriters(
+                                new VolumeWriters(
+                                        List.of(
+                                                new VolumeWriter(
+                                                        "shop_data", "importer", false, "", "")),
+                                        List.of())));
+        belt(10, "volume move -y --no-copy --accept-risk data-loss shop_data holder");
+        assertThat(run.err).contains("container importer on holder");
+        assertThat(nodes.awaitRunning("shop_db", 1).getFirst().id()).isEqualTo(task);
     }
 
     private AtomicReference<@Nullable NodeVolumes> joinHolder(LocalVolume copy) {

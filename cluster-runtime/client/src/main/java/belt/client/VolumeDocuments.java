@@ -5,6 +5,8 @@ import belt.model.FileConflict;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,24 @@ final class VolumeDocuments {
                                         conflicts(each)))
                         .toList(),
                 report.texts("Retained"),
-                report.texts("Paths"));
+                report.texts("Paths"),
+                report.has("Writers")
+                        ? new VolumeWriters(
+                                writers(report.objects("Writers")),
+                                writers(report.objects("PreexistingWriters")))
+                        : null);
+    }
+
+    private static List<VolumeWriter> writers(List<JsonObject> documents) {
+        return documents.stream()
+                .map(each ->
+                        new VolumeWriter(
+                                each.text("Source"),
+                                each.text("Container"),
+                                each.flag("Task"),
+                                each.text("Service"),
+                                each.text("Stack")))
+                .toList();
     }
 
     static JsonObject of(ClaimChange change) {

@@ -1,6 +1,9 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.core.StackLabel;
+import belt.model.ServiceName;
+import belt.model.VolumeWriter;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +63,61 @@ public final class VolumeCatalog {
             container.path("Mounts").forEach(mount -> names.add(mount.path("Name").asText()));
         }
         return names;
+    }
+
+    /// The writable mounts of running, paused and restarting containers.
+    public List<VolumeWriter> writers() throws InterruptedException {
+        return writers(get("/containers/json"));
+    }
+
+    /// The writable mounts of the tasks' containers, including the stopped ones.
+    public List<VolumeWriter> taskWriters() throws InterruptedException {
+        return writers(get("/containers/json?all=1")).stream().filter(VolumeWriter::task).toList();
+    }
+
+    private static List<VolumeWriter> writers(JsonNode containers) {
+        var writers = new ArrayList<VolumeWriter>();
+        for (JsonNode container : containers) {
+            for (JsonNode mount : container.path("Mounts")) {
+                String source =
+                        mount.path(mount.path("Type").asText().equals("bind") ? "Source" : "Name")
+                                .asText();
+                if (mount.path("RW").asBoolean()
+                        && !source.isEmpty()
+                        && !NAME_FILES.contains(mount.path("Destination").asText())) {
+                    writers.add(writer(source, container));
+                }
+            }
+        }
+        return writers;
+    }
+
+    private static VolumeWriter writer(String source, JsonNode container) {
+        String name = container.path("Id").asText();
+        for (JsonNode each : container.path("Names")) {
+            // Links add names such as /web/db.
+            if (each.asText().lastIndexOf('/') == 0) {
+                name = each.asText().substring(1);
+            }
+        }
+        JsonNode labels = container.path("Labels");
+        // Labels alone do not identify a task: an image that was committed from one passes them on.
+        if (name.equals(labels.path("com.docker.swarm.task.name").asText())) {
+            return new VolumeWriter(
+                    source,
+                    name,
+                    true,
+                    labels.path("com.docker.swarm.service.name").asText(),
+                    labels.path(StackLabel.NAME).asText());
+        }
+        String project = labels.path("com.docker.compose.project").asText();
+        String key = labels.path("com.docker.compose.service").asText();
+        return new VolumeWriter(
+                source,
+                name,
+                false,
+                project.isEmpty() || key.isEmpty() ? "" : ServiceName.of(project, key),
+                "");
     }
 
     /// What the containers mount, including the stopped ones.

@@ -3,6 +3,7 @@ package belt.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The data that a node has on its own disk, as the node last reported it.
 ///
@@ -10,7 +11,12 @@ import java.util.Optional;
 /// @param retained the names of the volumes of which the node keeps a copy that a move or restore
 /// has replaced, sorted
 /// @param paths other data that containers have written: writable bind mounts, and anonymous volumes that belong to no task; sorted
-public record NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths) {
+/// @param writers only in the answer to a survey. They change with every task, so they are not stored
+public record NodeVolumes(
+        List<LocalVolume> volumes,
+        List<String> retained,
+        List<String> paths,
+        @Nullable VolumeWriters writers) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =
             new ResourceType<>("node-volumes", NodeVolumes.class, ResourceAccess.INTERNAL);
@@ -25,6 +31,14 @@ public record NodeVolumes(List<LocalVolume> volumes, List<String> retained, List
 
     public NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
         this(volumes, retained, List.of());
+    }
+
+    public NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths) {
+        this(volumes, retained, paths, null);
+    }
+
+    public NodeVolumes withWriters(VolumeWriters current) {
+        return new NodeVolumes(volumes, retained, paths, current);
     }
 
     /// Describes each piece of data that would be lost with the node.

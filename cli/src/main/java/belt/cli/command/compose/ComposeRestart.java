@@ -13,6 +13,7 @@ import belt.model.ServiceSpec;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.service.ForeignWriters;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,8 @@ final class ComposeRestart implements Command {
                     .warn(
                             "a restart does not upload changes to bind-mounted files; to upload them, run belt compose up -d");
         }
+        new ForeignWriters(manager, call.out())
+                .check(services.stream().map(each -> each.spec().forceUpdated()).toList());
         Forecast forecast = Forecast.of(manager);
         services.forEach(each -> forecast.changeService(each.id(), ServiceSpec::forceUpdated));
         return Execution.of(

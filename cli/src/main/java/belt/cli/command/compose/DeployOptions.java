@@ -56,6 +56,7 @@ final class DeployOptions {
             var applications = new ApplicationsWiring(call.invocation());
             plan.requireCapableManagers(manager);
             plan.requireWithinTaskLimit(manager);
+            plan.checkWriters(manager, call.out(), project.spec().services().values());
             applications.imageBuilds(logins).check(plan.builds());
             var guard = new RelocationGuard(call, plan.relocation(manager));
             return Execution.of(call, plan.planned())

@@ -14,6 +14,7 @@ import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.workspace.plan.PlannedChange;
@@ -70,6 +71,7 @@ final class ServiceScale implements Command {
             services.put(name, service);
         }
         TaskLimit.check(client, scaledSpecs);
+        new ForeignWriters(client, call.out()).check(scaledSpecs);
         return Execution.of(
                         call,
                         services.entrySet(),

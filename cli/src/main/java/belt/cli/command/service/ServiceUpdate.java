@@ -18,6 +18,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
@@ -128,6 +129,7 @@ final class ServiceUpdate implements Command {
                         ClaimNotes.show(call, client, spec);
                     } else if (seen.previousSpec().isPresent()) {
                         ClaimPlan.checkRollback(client, spec);
+                        new ForeignWriters(client, call.out()).check(List.of(spec));
                     }
                 })
                 .guarded(guard::confirmUpdate)

@@ -101,6 +101,7 @@ public final class StackDeploy implements Command {
         }
         plan.requireCapableManagers(manager);
         plan.requireWithinTaskLimit(manager);
+        plan.checkWriters(manager, call.out(), read.services().values());
         applications.imageBuilds(logins).check(plan.builds());
         var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())

@@ -34,6 +34,8 @@ public enum AgentProblem implements ProblemCode {
     WRONG_VOLUME(
             "agent.wrong-volume",
             "Find the data with belt volume ls, or restore it with belt volume restore"),
+    FOREIGN_WRITER(
+            "agent.foreign-writer", "Stop the other container, or set overlap: true on the volume"),
     FILE_REFUSED(
             "agent.file-refused",
             "Check that the service's secrets and configs still exist with belt docker secret ls and config ls"),

@@ -1,6 +1,7 @@
 package belt.agent.task;
 
 import belt.model.TaskVolume;
+import belt.model.VolumeWriters;
 import java.util.List;
 import java.util.Set;
 
@@ -12,6 +13,11 @@ public interface VolumeCheck {
     /// @return the volumes that are claimed on this node
     /// @throws belt.core.BeltException.Unreachable if the result is not known yet; any other exception rejects the task
     Set<String> verify(List<TaskVolume> volumes) throws InterruptedException;
+
+    /// The containers that write to data on this node now.
+    default VolumeWriters writers() throws InterruptedException {
+        return VolumeWriters.NONE;
+    }
 
     /// Called when a task has started and may have written to a volume. Does not block.
     default void changed() {}

@@ -1,10 +1,16 @@
 package belt.agent.task;
 
+import belt.agent.problem.AgentProblem;
+import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.Mount;
+import belt.model.ServiceVolumes;
 import belt.model.TaskId;
 import belt.model.TaskVolume;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets a task start only on the right copies of its volumes, and only after the task that it replaces has closed them. There is no timeout.
+/// Rejects a task whose claimed volume a container outside its project is writing.
 final class VolumeGate {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeGate.class);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -37,7 +44,8 @@ final class VolumeGate {
     void verify(TaskWork work) throws InterruptedException {
         List<TaskVolume> volumes = work.volumes();
         if (!volumes.isEmpty()) {
-            check.verify(volumes);
+            Request request = Request.of(work, check.verify(volumes));
+            requireNoForeignWriter(request, listWriters(request));
         }
     }
 
@@ -51,22 +59,7 @@ final class VolumeGate {
             return;
         }
         while (true) {
-            Set<String> claimed = check.verify(volumes);
-            List<TaskVolume> exclusive = volumes.stream().filter(TaskVolume::isExclusive).toList();
-            Map<Boolean, List<String>> byClaim =
-                    exclusive.stream()
-                            .collect(
-                                    Collectors.partitioningBy(
-                                            each ->
-                                                    each.requestsClaim()
-                                                            || claimed.contains(each.name()),
-                                            Collectors.mapping(
-                                                    TaskVolume::name, Collectors.toList())));
-            var wanted =
-                    new Request(
-                            work,
-                            byClaim.getOrDefault(true, List.of()),
-                            byClaim.getOrDefault(false, List.of()));
+            Request wanted = Request.of(work, check.verify(volumes));
             if (!hasLeftover(wanted) && tryAdmit(wanted, starting)) {
                 return;
             }
@@ -84,19 +77,88 @@ final class VolumeGate {
     }
 
     /// A task and the volumes that it must not share with a predecessor.
-    private record Request(TaskWork work, List<String> claimed, List<String> unclaimed) {}
+    private record Request(TaskWork work, List<String> claimed, List<String> unclaimed) {
+        static Request of(TaskWork work, Set<String> stored) {
+            Map<Boolean, List<String>> byClaim =
+                    work.volumes().stream()
+                            .filter(TaskVolume::isExclusive)
+                            .collect(
+                                    Collectors.partitioningBy(
+                                            each ->
+                                                    each.requestsClaim()
+                                                            || stored.contains(each.name()),
+                                            Collectors.mapping(
+                                                    TaskVolume::name, Collectors.toList())));
+            return new Request(
+                    work,
+                    byClaim.getOrDefault(true, List.of()),
+                    byClaim.getOrDefault(false, List.of()));
+        }
+    }
 
     private boolean tryAdmit(Request request, Runnable starting) throws InterruptedException {
+        VolumeWriters containers = listWriters(request);
         admission.lockInterruptibly();
         try {
             if (hasPredecessor(request)) {
                 return false;
             }
+            requireNoForeignWriter(request, containers);
             starting.run();
             return true;
         } finally {
             admission.unlock();
         }
+    }
+
+    private VolumeWriters listWriters(Request request) throws InterruptedException {
+        return request.claimed().isEmpty() ? VolumeWriters.NONE : check.writers();
+    }
+
+    private void requireNoForeignWriter(Request request, VolumeWriters containers) {
+        if (request.claimed().isEmpty()) {
+            return;
+        }
+        TaskWork work = request.work();
+        var service = new ServiceVolumes(work.spec());
+        // After a restart of beltd, a task that was waiting for its health check is admitted again.
+        boolean started =
+                containers.running().stream()
+                        .anyMatch(each -> each.container().equals(work.name()));
+        for (VolumeWriter writer :
+                withTasks(containers).foreignTo(service, request.claimed()::contains)) {
+            String problem = writer.describe(work.node().hostname());
+            if (!started && !containers.sharedBefore(service, writer)) {
+                throw new BeltException.Refused(
+                        AgentProblem.FOREIGN_WRITER,
+                        problem
+                                + "; stop it, or see belt help "
+                                + AgentProblem.FOREIGN_WRITER.id());
+            }
+            LOG.warn("task {} continues to share its data: {}", work.name(), problem);
+        }
+    }
+
+    /// For this node's tasks, their state counts instead of the engine's: one that was just admitted is not running yet, and one that is
+    /// being stopped is waited for.
+    private VolumeWriters withTasks(VolumeWriters containers) {
+        var running = new ArrayList<>(containers.running());
+        for (TaskRunner runner : runners.get()) {
+            TaskWork other = runner.work();
+            var service = new ServiceVolumes(other.spec());
+            boolean stopping = runner.isStopping();
+            running.removeIf(each ->
+                    each.container().equals(other.name())
+                            && (stopping || service.allowsOverlap(each.source())));
+            if (runner.mayBeRunning() && !stopping) {
+                other.volumes().stream()
+                        .filter(each -> each.isExclusive() && service.writes(each.name()))
+                        .forEach(each ->
+                                running.add(
+                                        VolumeWriter.of(each.name(), other.name(), other.spec())));
+            }
+        }
+        return new VolumeWriters(running, containers.preexisting());
     }
 
     /// Slots are compared by name, so that a service that was removed and created again waits too. For a claimed volume any writer that is

@@ -11,6 +11,7 @@ import belt.core.Deadline;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.TaskVolume;
+import belt.model.VolumeWriters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -108,7 +109,8 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                     () ->
                             send.test(
                                             new VolumeMessage.VolumeList(
-                                                    request.number(), volumes.list()))
+                                                    request.number(),
+                                                    volumes.list().withWriters(volumes.writers())))
                                     && !isSettled(volumes));
         }
     }
@@ -142,6 +144,11 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                     ? problem
                     : new BeltException.Bug("checking the volumes failed: " + e.getCause(), e);
         }
+    }
+
+    @Override
+    public VolumeWriters writers() throws InterruptedException {
+        return disk == null ? VolumeWriters.NONE : disk.writers();
     }
 
     /// Callers that arrive during one run share the next one.

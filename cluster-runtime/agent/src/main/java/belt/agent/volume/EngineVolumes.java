@@ -7,6 +7,7 @@ import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final VolumeCatalog catalog;
     private final VolumeStorage storage;
     private final VolumeListing listing;
+    private final WriterListing writers;
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
 
@@ -27,6 +29,7 @@ public final class EngineVolumes implements LocalVolumes {
         catalog = engine.volumes();
         storage = new VolumeStorage(catalog);
         listing = new VolumeListing(catalog, storage);
+        writers = new WriterListing(catalog, storage);
         staging = new VolumeStaging(catalog, storage, clock);
         expiry = new CopyExpiry(storage);
     }
@@ -41,7 +44,13 @@ public final class EngineVolumes implements LocalVolumes {
 
     @Override
     public NodeVolumes list() throws InterruptedException {
+        writers.preexisting(); // recorded with the first report, before any new sharing can begin
         return listing.list();
+    }
+
+    @Override
+    public VolumeWriters writers() throws InterruptedException {
+        return writers.list();
     }
 
     /// The staged and retained copies.

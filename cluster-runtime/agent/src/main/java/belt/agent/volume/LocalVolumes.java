@@ -3,6 +3,7 @@ package belt.agent.volume;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriters;
 import java.util.Collection;
 import java.util.Set;
 
@@ -10,6 +11,11 @@ import java.util.Set;
 public interface LocalVolumes {
     /// Leaves out anonymous volumes and those whose data is elsewhere: plugins, network file systems, tmpfs.
     NodeVolumes list() throws InterruptedException;
+
+    /// The containers that write to data on this node now.
+    default VolumeWriters writers() throws InterruptedException {
+        return VolumeWriters.NONE;
+    }
 
     /// Gives the present content of a listed volume an identity, and clears its superseded mark.
     void identify(String volume, VolumeIdentity identity) throws InterruptedException;

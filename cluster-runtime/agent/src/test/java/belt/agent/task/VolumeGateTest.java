@@ -10,6 +10,7 @@ import belt.agent.testing.Wait;
 import belt.api.TaskMessage;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
+import belt.core.StackLabel;
 import belt.model.Mount;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
@@ -17,6 +18,9 @@ import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
+import belt.model.TaskVolume;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +37,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeGateTest {
+    private static final VolumeWriter PLAIN =
+            new VolumeWriter("data", "worker-1", false, "worker", "");
+
     private final FakeExecutor executor = new FakeExecutor();
     private final Map<String, TaskState> states = new ConcurrentHashMap<>();
     private final AtomicBoolean overlapped = new AtomicBoolean();
     private final AtomicReference<@Nullable Thread> checking = new AtomicReference<>();
     private volatile boolean wrongCopy;
+    private volatile VolumeWriters writers = VolumeWriters.NONE;
     private final TaskTable table =
             new TaskTable(
                     executor,
@@ -46,7 +54,17 @@ class VolumeGateTest {
                     (task, status) -> states.put(task.value(), status.state()),
                     TaskJournal.NONE,
                     TaskFiles.NONE,
-                    _ -> claimedVolumes(),
+                    new VolumeCheck() {
+                        @Override
+                        public Set<String> verify(List<TaskVolume> volumes) {
+                            return claimedVolumes();
+                        }
+
+                        @Override
+                        public VolumeWriters writers() {
+                            return writers;
+                        }
+                    },
                     new FakeTimer(),
                     () -> Instant.EPOCH);
 
@@ -80,7 +98,11 @@ class VolumeGateTest {
                         service,
                         labels,
                         plain.withContainer(
-                                plain.container().change().mounts(List.of(mount)).build()),
+                                plain.container()
+                                        .change()
+                                        .mounts(List.of(mount))
+                                        .labels(labels)
+                                        .build()),
                         new ServiceMode.Replicated(1),
                         null,
                         null,
@@ -148,5 +170,44 @@ class VolumeGateTest {
         assign("new", "worker", 2, Map.of());
         await("new", TaskState.REJECTED);
         assertThat(executor.box("new").calls).isEmpty();
+    }
+
+    @Test
+    void aPlainContainerKeepsNewTasksOffItsVolumeUnlessTheyAllowIt() throws InterruptedException {
+        writers = new VolumeWriters(List.of(PLAIN), List.of());
+        assign("new", "worker", 2, Map.of());
+        await("new", TaskState.REJECTED);
+        assertThat(executor.box("new").calls).isEmpty();
+        assertThat(executor.box("old").runs).isTrue();
+
+        assign("allowed", "worker", 3, Map.of(ClaimLabel.OVERLAP, "data"));
+        await("allowed", TaskState.RUNNING);
+    }
+
+    @Test
+    void aContainerThatStartsWhileATaskWaitsIsNoticed() throws InterruptedException {
+        var stop = new CountDownLatch(1);
+        executor.box("old").slowStop = stop;
+        assign("new", "db", 2, Map.of());
+        await("new", TaskState.READY);
+        writers = new VolumeWriters(List.of(PLAIN), List.of());
+        stop.countDown();
+        await("new", TaskState.REJECTED);
+    }
+
+    @Test
+    void aTaskOfAnotherStackCountsBeforeTheEngineListsIt() throws InterruptedException {
+        assign("new", "blog_db", 2, Map.of(StackLabel.NAME, "blog"));
+        await("new", TaskState.REJECTED);
+    }
+
+    @Test
+    void sharingFromBeforeTheUpgradeSurvivesARestartOfTheTask() throws InterruptedException {
+        writers =
+                new VolumeWriters(
+                        List.of(PLAIN),
+                        List.of(PLAIN, new VolumeWriter("data", "db.1.old", true, "db", "")));
+        assign("new", "db", 2, Map.of());
+        await("new", TaskState.RUNNING);
     }
 }

@@ -13,6 +13,8 @@ import belt.model.Meta;
 import belt.model.NodeId;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,6 +163,46 @@ class EngineVolumesIT {
                 .isInstanceOf(BeltException.Conflict.class);
         assertThat(listed().identity()).isEqualTo(first);
         docker.docker("rm", "-f", name);
+    }
+
+    @Test
+    void listsTheContainersThatCanWriteToAVolume() throws Exception {
+        volumes.list();
+        String task =
+                " -l com.docker.swarm.task.name=task -l com.docker.swarm.service.name=shop_db";
+        run("task" + task, name + ":/data");
+        run(
+                "compose -l com.docker.compose.project=shop -l com.docker.compose.service=db",
+                name + ":/data");
+        run("bound" + task, data + ":/data");
+        run("reader", name + ":/data:ro");
+        try {
+            VolumeWriters writers = new EngineVolumes(docker.engine, Clock.systemUTC()).writers();
+            assertThat(writers.running())
+                    .filteredOn(each -> each.source().equals(name))
+                    .containsExactlyInAnyOrder(
+                            new VolumeWriter(name, "task", true, "shop_db", ""),
+                            new VolumeWriter(name, "compose", false, "shop_db", ""),
+                            new VolumeWriter(name, "bound", false, "", ""));
+            assertThat(writers.preexisting()).as("a restart of beltd permits no sharing").isEmpty();
+
+            Files.delete(docker.engine.volumes().dataRoot().resolve("belt-shared-volumes"));
+            assertThat(new EngineVolumes(docker.engine, Clock.systemUTC()).writers().preexisting())
+                    .as("after an upgrade")
+                    .hasSize(3);
+        } finally {
+            docker.docker("rm", "-f", "task", "compose", "bound", "reader");
+        }
+    }
+
+    private void run(String nameAndOptions, String mount) throws Exception {
+        docker.docker(
+                Stream.concat(
+                                Stream.of(
+                                        ("run -d --network none --name " + nameAndOptions)
+                                                .split(" ")),
+                                Stream.of("-v", mount, "busybox:local", "sleep", "600"))
+                        .toArray(String[]::new));
     }
 
     @Test

@@ -3,13 +3,21 @@ package belt.daemon.testkit;
 import belt.agent.volume.LocalVolumes;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriters;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /// A disk whose content a test supplies. It has no staged copies and stores no identities.
 record ListedVolumes(Supplier<NodeVolumes> content) implements LocalVolumes {
     @Override
     public NodeVolumes list() {
-        return content.get();
+        NodeVolumes held = content.get();
+        return new NodeVolumes(held.volumes(), held.retained(), held.paths());
+    }
+
+    @Override
+    public VolumeWriters writers() {
+        return Objects.requireNonNullElse(content.get().writers(), VolumeWriters.NONE);
     }
 
     @Override

@@ -4,6 +4,8 @@ import belt.model.FileConflict;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
@@ -29,7 +31,7 @@ public final class VolumeJson {
         });
     }
 
-    /// Writes the members `Volumes`, `Retained` and `Paths`.
+    /// Writes the members `Volumes`, `Retained` and `Paths`, and the writers of a survey.
     public static void writeVolumes(JsonWriter json, NodeVolumes held) {
         json.array(
                 "Volumes",
@@ -46,6 +48,21 @@ public final class VolumeJson {
                         }));
         json.textsIfAny("Retained", held.retained());
         json.textsIfAny("Paths", held.paths());
+        VolumeWriters writers = held.writers();
+        if (writers != null && !writers.running().isEmpty()) {
+            json.array("Writers", writers.running(), VolumeJson::writeWriter);
+            json.array("PreexistingWriters", writers.preexisting(), VolumeJson::writeWriter);
+        }
+    }
+
+    private static void writeWriter(JsonWriter json, VolumeWriter writer) {
+        json.object(o -> {
+            o.text("Source", writer.source());
+            o.text("Container", writer.container());
+            o.flag("Task", writer.task());
+            o.textIfAny("Service", writer.service());
+            o.textIfAny("Stack", writer.stack());
+        });
     }
 
     /// Writes the member `Identity`, unless it is null.

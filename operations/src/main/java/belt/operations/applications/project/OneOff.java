@@ -41,6 +41,7 @@ public record OneOff(
                     StackSpec.IMAGE_LABEL,
                     ClaimLabel.NAME,
                     ClaimLabel.DEFAULT,
+                    ClaimLabel.OVERLAP,
                     ClaimLabel.STACK_MARK);
 
     public static boolean isOne(ServiceSpec spec) {
@@ -77,7 +78,7 @@ public record OneOff(
         labels.keySet().retainAll(INHERITED);
         labels.put(LABEL, service.name());
         // it has its own anonymous volumes, and shares the others with the first replica
-        for (String label : List.of(ClaimLabel.NAME, ClaimLabel.DEFAULT)) {
+        for (String label : List.of(ClaimLabel.NAME, ClaimLabel.DEFAULT, ClaimLabel.OVERLAP)) {
             labels.computeIfPresent(
                     label,
                     (_, names) ->

@@ -5,6 +5,9 @@ import belt.core.ProblemCode;
 /// Reasons why a service does not match its spec.
 public enum ServiceProblem implements ProblemCode {
     NO_ROOM("upgrade.no-room", "Add a node, or upgrade fewer nodes at a time with --batch"),
+    FOREIGN_WRITER(
+            "volume.foreign-writer",
+            "Stop the other container, or set overlap: true on the volume"),
     VOLUME_MOVING(
             "service.volume-moving", "Wait for the move to finish, then run the command again"),
     LOCAL_PORT("service.local-port", "Choose another local port, or 0 for any free one"),

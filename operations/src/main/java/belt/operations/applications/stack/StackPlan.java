@@ -12,10 +12,13 @@ import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.TaskLimit;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +101,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         run.begin(this);
         requireCapableManagers(run.manager());
         HostAccessPlan.requireRole(run.manager(), services());
+        checkWriters(run.manager(), run.out(), List.of());
         try {
             for (StackStep step : steps) {
                 run.checkStop();
@@ -129,6 +133,14 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         if (services().anyMatch(spec -> Route.anyIn(spec.labels()))) {
             StackRoutes.requireManagers(manager.nodes().list());
         }
+    }
+
+    /// Warns about containers outside the stack that write to its claimed volumes.
+    ///
+    /// @param defined the stack's services, including the unchanged ones
+    /// @throws BeltException.Refused if a step would start a task beside such a container
+    public void checkWriters(ClusterClient manager, Reporter out, Collection<ServiceSpec> defined) {
+        new ForeignWriters(manager, out).check(services().toList(), defined, removed());
     }
 
     /// @throws BeltException.InvalidInput if a step would exceed the cluster's task limit

@@ -3,6 +3,7 @@ package belt.operations.data.volume;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.StopRequest;
@@ -11,6 +12,7 @@ import belt.model.Role;
 import belt.model.VolumeIdentity;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
+import belt.operations.applications.service.ForeignWriters;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +110,7 @@ public final class VolumeHandover {
     List<ClaimedVolume> commit(Work work) throws InterruptedException {
         stop.check();
         List<ClaimedVolume> current = readAgain();
+        requireNoForeignWriter();
         if (!services().isEmpty()) {
             out.say(
                     "stopping "
@@ -141,6 +144,17 @@ public final class VolumeHandover {
             }
         }
         return current.stream().filter(each -> copies.containsKey(each.name())).toList();
+    }
+
+    /// @throws BeltException.Refused if another container on the target would keep the tasks from starting there
+    void requireNoForeignWriter() throws InterruptedException {
+        var writers = new ForeignWriters(apis.manager().client(), out);
+        for (ClaimedVolume volume : group) {
+            writers.checkMove(
+                    volume.name(),
+                    volume.services().stream().map(ServiceSummary::spec).toList(),
+                    target);
+        }
     }
 
     /// Whether a claim may name the staged copies. If so, they must not be discarded, even though {@link #run} has failed.

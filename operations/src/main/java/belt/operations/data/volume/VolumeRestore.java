@@ -144,6 +144,7 @@ public final class VolumeRestore {
                         job.stackLabels().getOrDefault(StackLabel.NAME, ""),
                         oldestSnapshotTime());
         var handover = handovers.create(restored, target);
+        handover.requireNoForeignWriter();
         var copies = new HashMap<String, VolumeIdentity>();
         try {
             for (Map.Entry<BackupJob, List<VolumeSnapshot>> source : chosen.entrySet()) {
