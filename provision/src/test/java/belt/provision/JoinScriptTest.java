@@ -78,7 +78,7 @@ class JoinScriptTest {
         assertThat(script(true, ""))
                 .contains(
                         Arrays.stream(PackageManager.values())
-                                .map(each -> each.program() + " ")
+                                .map(PackageManager::program)
                                 .toList());
     }
 
@@ -109,7 +109,7 @@ class JoinScriptTest {
     void fillsTheGapsOfACall() {
         assertThat(JoinScript.filled(script(false, ""), List.of("w1", "w2"), "ams3", "T"))
                 .contains("names='w1 w2'")
-                .contains("<<'END_FILE'\nT\nEND_FILE")
+                .contains("<<'EOF'\nT\nEOF")
                 .doesNotContain("@BELT_NAMES@")
                 .doesNotContain("@BELT_TICKET@");
     }

@@ -71,12 +71,18 @@ public enum PackageManager {
         UNNEEDED
     }
 
-    /// Installs those of the packages that are missing; an installed one is never upgraded.
+    /// Installs those of the packages that are missing; an installed one is never upgraded. Fails if that would remove a package.
     public String install(List<String> packages) {
-        return install(packages, Recommended.NONE, List.of());
+        return functions()
+                .with("manager", program)
+                .call(
+                        "install_missing",
+                        Stream.concat(Stream.of(Recommended.NONE.word), packages.stream()).toList())
+                .text();
     }
 
-    /// The same. Where the manager knows versions, a name may have one behind `=`; another version is then replaced.
+    /// Installs missing packages for a playbook, which may remove conflicting ones, as in Ansible. Where the manager knows versions, a
+    /// name may have one behind `=`; another version is then replaced.
     public String install(List<String> packages, Recommended recommended, List<String> options) {
         return call("install_missing", recommended.word, options, packages);
     }
@@ -164,6 +170,10 @@ public enum PackageManager {
     }
 
     private String call(String function, List<String> arguments) {
-        return functions().with("manager", program).call(function, arguments).text();
+        return functions()
+                .with("manager", program)
+                .with("removable", "*")
+                .call(function, arguments)
+                .text();
     }
 }

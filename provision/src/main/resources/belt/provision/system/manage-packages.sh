@@ -40,7 +40,7 @@ install_missing() (
 install_newest() {
     case $manager in
     apk) shift && install_packages default -u "$@" ;;
-    dnf | yum) install_packages "$@" && shift && run_manager upgrade "$@" ;;
+    dnf | yum) install_packages "$@" && shift && change_packages upgrade "$@" ;;
     *) install_packages "$@" ;;
     esac
 }
@@ -48,11 +48,11 @@ install_newest() {
 # Usage: upgrade_packages full|safe [OPTION...]
 upgrade_packages() {
     case $manager:$1 in
-    apt-get:full) shift && run_manager dist-upgrade "$@" ;;
-    apt-get:*) shift && run_manager upgrade --with-new-pkgs "$@" ;;
-    zypper:*) shift && run_manager update "$@" ;;
-    pacman:*) shift && run_manager -Su "$@" ;;
-    *) shift && run_manager upgrade "$@" ;;
+    apt-get:full) shift && change_packages dist-upgrade "$@" ;;
+    apt-get:*) shift && change_packages upgrade --with-new-pkgs "$@" ;;
+    zypper:*) shift && change_packages update "$@" ;;
+    pacman:*) shift && change_packages -Su "$@" ;;
+    *) shift && change_packages upgrade "$@" ;;
     esac
 }
 

@@ -1,6 +1,7 @@
 package belt.provision.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.shell.PackageScripts;
 import belt.provision.system.PackageManager.Recommended;
@@ -44,7 +45,7 @@ class PackageManagerTest {
                 manager.program(),
                 "cd "
                         + folder
-                        + "; case $* in *belt-sample) echo called >>calls; cp dpkg belt-sample ;; esac");
+                        + "; case $* in *' -s '* | *--assumeno* | *--dry-run*) ;; *belt-sample) echo called >>calls; cp dpkg belt-sample ;; esac");
         String script =
                 PackageScripts.programInstaller().text()
                         + "manager="
@@ -91,7 +92,7 @@ class PackageManagerTest {
                         + folder
                         + "/calls");
         sh(manager.install(List.of("a", "b")));
-        assertThat(folder.resolve("calls")).hasContent(call);
+        assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(2).endsWith(call);
     }
 
     @Test
@@ -100,5 +101,41 @@ class PackageManagerTest {
         program("apt-get", "");
         assertThat(sh(PackageManager.APT.query(List.of("x", "x=1.22.*", "x=1.22.1-9", "x=1.2"))))
                 .isEqualTo("x\nx=1.22.*\nx=1.22.1-9\n,\n");
+    }
+
+    /// Uses the real apt with a private database, and a dpkg that only records its calls.
+    @Test
+    void removesOnlyThePackagesThatThePlanShowed() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/apt-get")), "needs apt-get");
+        program("cloud-init", "");
+        program("dpkg", "case $* in *--remove*) touch \"${0%/*}/removed\" ;; esac");
+        sh(
+                """
+                cd '%s'
+                mkdir -p empty lists/partial archives/partial
+                package() { printf 'Package: %%s\\nVersion: 1\\nArchitecture: all\\n' "$1"; }
+                { package theirs; echo 'Status: install ok installed'; } >status
+                echo >ours.deb
+                { package ours; printf 'Conflicts: theirs\\nFilename: ./ours.deb\\nSize: 1\\n'
+                  echo "SHA256: $(sha256sum <ours.deb | cut -c-64)"; } >Packages
+                echo "deb [trusted=yes] \\"file:$PWD\\" ./" >sources.list
+                cat >apt.conf <<END
+                Dir { State "$PWD"; State::status "$PWD/status"; Cache "$PWD"; Log "$PWD"; Etc "$PWD"; };
+                Dir { Etc::parts "empty"; Bin::dpkg "$PWD/dpkg"; };
+                DPkg::Inhibit-Shutdown "false";
+                END
+                """
+                        .formatted(folder));
+        String apt = "export APT_CONFIG='" + folder + "/apt.conf'\n";
+        String install = "(" + PackageManager.APT.install(List.of("ours")) + ")";
+
+        assertThat(sh(apt + "! " + install))
+                .contains("would remove or replace installed packages: theirs");
+        sh(apt + "removable=theirs-too; ! " + install);
+        sh(apt + "! (" + PackageScripts.ensureProgram("ours").text() + ")");
+        assertThat(folder.resolve("removed")).doesNotExist();
+
+        sh(apt + "removable='other theirs'; " + install);
+        assertThat(folder.resolve("removed")).exists();
     }
 }

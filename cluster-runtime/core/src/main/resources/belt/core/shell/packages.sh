@@ -27,6 +27,55 @@ run_manager() {
     esac
 }
 
+# Simulates a command of the package manager, and prints the installed packages that it would remove or replace with others.
+list_removals() (
+    export LC_ALL=C
+    status=0
+    case $manager in
+    apt-get) output=$(run_manager -s "$@" 2>&1) ;;
+    apk) output=$(apk --wait 600 "$@" --simulate 2>&1) ;;
+    dnf | yum) output=$("$manager" --assumeno "$@" 2>&1) ;;
+    zypper) verb=$1 && shift && output=$(run_manager --xmlout "$verb" --dry-run "$@" 2>&1) ;;
+    *) exit 0 ;;
+    esac || status=$?
+    case $manager:$status:$output in
+    "$manager":0:* | zypper:10[236]:* | *"Transaction Summary"*) ;;
+    *) printf '%s\n' "$output" >&2 && exit "$status" ;;
+    esac
+    printf '%s\n' "$output" | case $manager in
+    apt-get) awk '/^(Remv|Purg) / { print $2 }' ;;
+    apk) sed -n 's/.*) Purging \([^ ]*\).*/\1/p' ;;
+    zypper) sed -n '/<to-remove>/,/<\/to-remove>/s/.*<solvable.* name="\([^"]*\)".*/\1/p' ;;
+    # A package that is also among the incoming ones only changes its version.
+    *) awk '/^[A-Z]/ { removing = /^Removing/ }
+        /^ [^ ]/ { if (removing) gone[$1]; else incoming[$1] }
+        $1 == "replacing" { sub(/\.(x86_64|aarch64|noarch|i686)$/, "", $2); gone[$2] }
+        END { for (name in gone) if (!(name in incoming)) print name }' ;;
+    esac
+)
+
+# Runs a command that installs or upgrades packages. Exits with 90 if it would remove a package that is not in $removable,
+# which holds the names that the plan showed, or * to allow any.
+change_packages() (
+    if [ "${removable-}" != '*' ]; then
+        names=$(list_removals "$@") || exit
+        unplanned=
+        for name in $names; do
+            case " ${removable-} " in *" $name "*) ;; *) unplanned="$unplanned $name" ;; esac
+        done
+        if [ -n "$unplanned" ]; then
+            echo "this would remove or replace installed packages:$unplanned" >&2
+            echo "no package was changed; to accept the removal, run on the machine: sudo $manager $*" >&2
+            exit 90
+        fi
+        case $manager:$names in
+        apt-get:) set -- --no-remove "$@" ;;
+        pacman:) set -- --ask 2 "$@" ;; # declines replacements; it declines conflicts by default
+        esac
+    fi
+    run_manager "$@"
+)
+
 refresh_lists() (
     case $manager in
     apt-get)
@@ -68,24 +117,24 @@ install_packages() (
     apt-get)
         if command -v cloud-init >/dev/null; then timeout 600 cloud-init status --wait >/dev/null 2>&1 || :; fi
         finish_interrupted
-        run_manager install "$@" || { refresh_lists && run_manager install "$@"; }
+        change_packages install "$@" || { [ $? != 90 ] && refresh_lists && change_packages install "$@"; }
         ;;
     zypper)
-        run_manager install "$@" || {
+        change_packages install "$@" || {
             status=$?
             # Installed, but a restart is advised or a repository was skipped.
             case $status in 102 | 103 | 106) ;; *) exit "$status" ;; esac
         }
         ;;
-    apk) run_manager add "$@" || { refresh_lists && run_manager add "$@"; } ;;
+    apk) change_packages add "$@" || { [ $? != 90 ] && refresh_lists && change_packages add "$@"; } ;;
     pacman)
         # Refreshing existing lists would cause a partial upgrade, which Arch does not support.
         ls /var/lib/pacman/sync/*.db >/dev/null 2>&1 || refresh_lists || exit
-        run_manager -S --needed "$@" || {
+        change_packages -S --needed "$@" || {
             echo "if the mirrors no longer have these versions: pacman -Syu, then restart the machine" >&2
             exit 1
         }
         ;;
-    *) run_manager install "$@" ;;
+    *) change_packages install "$@" ;;
     esac
 )

@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /// The parts of a service's spec that make it a backup job.
 public final class BackupSpecs {
+    /// `sh -c SCRIPT`.
+    private static final int SCRIPT_WORDS = 3;
+
     private BackupSpecs() {}
 
     /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
@@ -26,6 +29,19 @@ public final class BackupSpecs {
                 settings.service(),
                 settings.before(),
                 Long.toString(settings.beforeTimeout().toSeconds()));
+    }
+
+    /// Versions of belt differ in how the script installs restic, which is no reason to update a job.
+    static ServiceSpec keepingScript(ServiceSpec live, ServiceSpec wanted) {
+        List<String> stored = live.container().command();
+        List<String> current = wanted.container().command();
+        boolean sameArguments =
+                findVolume(wanted).isPresent()
+                        && stored.size() == current.size()
+                        && stored.size() > SCRIPT_WORDS
+                        && stored.subList(SCRIPT_WORDS, stored.size())
+                                .equals(current.subList(SCRIPT_WORDS, current.size()));
+        return sameArguments ? wanted.withCommand(stored) : wanted;
     }
 
     /// The volume that a job backs up; empty for other services.

@@ -93,20 +93,26 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                 batch.reboot(machine);
             }
             if (!newer.engine().isEmpty()) {
-                batch.overSsh(machine, "upgrading its engine", PackageUpgrades::upgradeEngine);
+                batch.overSsh(
+                        machine,
+                        "upgrading its engine",
+                        session -> PackageUpgrades.upgradeEngine(session, newer.removals()));
             }
             if (restartsEngine()) {
                 batch.overSsh(machine, "restarting its engine", PackageUpgrades::restartEngine);
             }
             if (newer.packages() > 0) {
-                batch.overSsh(machine, "upgrading its packages", PackageUpgrades::upgradeAll);
+                batch.overSsh(
+                        machine,
+                        "upgrading its packages",
+                        session -> PackageUpgrades.upgradeAll(session, newer.removals()));
             }
             if (rebootsIfNeeded()) {
                 batch.overSsh(
                         machine,
                         "checking its kernel",
                         session -> {
-                            if (PackageUpgrades.newer(session, false).reboot()) {
+                            if (PackageUpgrades.newer(session, false, true).reboot()) {
                                 batch.reboot(machine);
                             }
                         });
@@ -141,6 +147,9 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             }
             if (newer.packages() > 0) {
                 parts.add(newer.packages() + " packages");
+            }
+            if (!newer.removals().isEmpty()) {
+                parts.add("remove " + String.join(" ", newer.removals()));
             }
             if (scope.reboot() || newer.reboot()) {
                 parts.add("reboot");

@@ -10,6 +10,8 @@ import belt.provision.ssh.SshSession;
 import belt.provision.system.PackageManager;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// What the package source of a machine has newer than the machine, and upgrading to it: the engine, or the whole system
 /// with its kernel.
@@ -22,9 +24,10 @@ public final class PackageUpgrades {
     /// @param engine the engine's version afterwards, with its newer parts such as runc; empty if none of them is newer
     /// @param packages the number of packages with a newer version
     /// @param reboot whether the running kernel is older than the installed one, or the system asks for a reboot
-    public record Newer(String engine, int packages, boolean reboot) {
+    /// @param removals the installed packages that the upgrade removes or replaces with others
+    public record Newer(String engine, int packages, boolean reboot, List<String> removals) {
         /// Nothing.
-        public static final Newer NOTHING = new Newer("", 0, false);
+        public static final Newer NOTHING = new Newer("", 0, false, List.of());
     }
 
     private static final ShellScript SYSTEM =
@@ -39,7 +42,10 @@ public final class PackageUpgrades {
     private PackageUpgrades() {}
 
     /// Asks a machine. Its package lists are updated first if `refresh` says so, which changes nothing else.
-    public static Newer newer(SshSession session, boolean refresh) throws InterruptedException {
+    ///
+    /// @param system whether to look beyond the engine
+    public static Newer newer(SshSession session, boolean refresh, boolean system)
+            throws InterruptedException {
         ExecResult result = run(session, lookScript(refresh));
         requireOk(session, result, "its package repository could not be read");
         var values = new HashMap<String, String>();
@@ -48,10 +54,19 @@ public final class PackageUpgrades {
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> values.put(pair[0], pair[1].strip()));
+        String removals =
+                values.getOrDefault("engine-removals", "")
+                        + " "
+                        + (system ? values.getOrDefault("system-removals", "") : "");
         return new Newer(
                 values.getOrDefault("engine", ""),
-                Integer.parseInt(values.getOrDefault("packages", "0")),
-                "yes".equals(values.get("reboot")));
+                system ? Integer.parseInt(values.getOrDefault("packages", "0")) : 0,
+                system && "yes".equals(values.get("reboot")),
+                Stream.of(removals.split(" "))
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     static String lookScript(boolean refresh) {
@@ -62,12 +77,15 @@ public final class PackageUpgrades {
 
     /// Upgrades the engine's packages, containerd and runc among them, and restarts the engine if there was a newer one.
     ///
+    /// @param removable the packages whose removal the plan showed
     /// @return whether there was
-    public static boolean upgradeEngine(SshSession session) throws InterruptedException {
+    public static boolean upgradeEngine(SshSession session, List<String> removable)
+            throws InterruptedException {
         ExecResult result =
                 run(
                         session,
                         SYSTEM.then(ShellScript.load(PackageUpgrades.class, "upgrade-engine.sh"))
+                                .with("removable", String.join(" ", removable))
                                 .text());
         if (result.exitCode() == NOTHING_NEWER) {
             return false;
@@ -82,13 +100,17 @@ public final class PackageUpgrades {
         session.require("restart docker", RemoteCommand.of(RESTART).root());
     }
 
-    /// Upgrades every package. Nothing is removed, and changed configuration files stay.
-    public static void upgradeAll(SshSession session) throws InterruptedException {
+    /// Upgrades every package. Changed configuration files stay.
+    ///
+    /// @param removable the packages whose removal the plan showed
+    public static void upgradeAll(SshSession session, List<String> removable)
+            throws InterruptedException {
         requireOk(
                 session,
                 run(
                         session,
                         SYSTEM.then(ShellScript.load(PackageUpgrades.class, "upgrade-system.sh"))
+                                .with("removable", String.join(" ", removable))
                                 .text()),
                 "its packages were not upgraded");
     }

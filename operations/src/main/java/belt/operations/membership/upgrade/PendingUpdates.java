@@ -78,11 +78,7 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
     private static Newer newer(SshClient ssh, Machine machine, Scope scope)
             throws InterruptedException {
         try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
-            Newer all = PackageUpgrades.newer(session, scope.refresh());
-            return new Newer(
-                    all.engine(),
-                    scope.system() ? all.packages() : 0,
-                    scope.system() && all.reboot());
+            return PackageUpgrades.newer(session, scope.refresh(), scope.system());
         }
     }
 }

@@ -34,3 +34,13 @@ done
 echo "engine=$newer"
 echo "packages=$(echo "$all" | grep -c .)"
 needs_reboot && echo reboot=yes || echo reboot=no
+# A simulation that fails shows nothing, so the upgrade may then remove nothing.
+removals() {
+    case $manager in
+        apt-get) [ $# = 0 ] || list_removals install --only-upgrade "$@" ;;
+        zypper) list_removals update "$@" ;;
+        *) list_removals $release upgrade "$@" ;;
+    esac 2>/dev/null | tr '\n' ' '
+}
+[ -z "$newer" ] || echo "engine-removals=$(removals $parts)"
+[ -z "$all" ] || echo "system-removals=$(removals)"

@@ -6,10 +6,10 @@ set -e
 [ -n "$engine" ] || { echo "no Docker package is installed" >&2; exit 1; }
 before=$(installed $parts)
 case $manager in
-    apt-get) finish_interrupted; refresh_lists; run_manager install --only-upgrade $parts ;;
-    zypper) run_manager update $parts ;;
-    dnf | yum) run_manager $release upgrade $parts ;;
-    apk) run_manager upgrade -U $parts ;;
+    apt-get) finish_interrupted; refresh_lists; change_packages install --only-upgrade $parts ;;
+    zypper) change_packages update $parts ;;
+    dnf | yum) change_packages $release upgrade $parts ;;
+    apk) change_packages upgrade -U $parts ;;
     pacman) echo "Arch upgrades all packages together: belt node upgrade --system" >&2; exit 1 ;;
 esac
 [ "$before" != "$(installed $parts)" ] || exit 9

@@ -72,7 +72,7 @@ final class Upgrade implements Command {
         call.out().line("Upgrading docker...");
         var client = new AccessWiring(clusterContext).ssh().client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
-            if (PackageUpgrades.upgradeEngine(session)) {
+            if (PackageUpgrades.upgradeEngine(session, List.of())) {
                 call.out().line("Restarting docker...");
             } else {
                 call.out().say("Docker Engine on " + machine.name() + " is already up to date");
