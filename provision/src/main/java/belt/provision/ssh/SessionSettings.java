@@ -1,5 +1,6 @@
 package belt.provision.ssh;
 
+import belt.provision.ssh.key.KeyTypes;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
 import java.util.List;
@@ -23,6 +24,7 @@ final class SessionSettings {
             session.setConfig(check, ""); // they make keys on every connect; JDK 25 has all of them
         }
         session.setConfig("kex", KEX);
+        session.setConfig("PubkeyAcceptedAlgorithms", KeyTypes.algorithms());
         session.setConfig("enable_auth_none", "no");
         if (oneKey) {
             session.setConfig("enable_pubkey_auth_query", "no");

@@ -92,6 +92,7 @@ final class OwnServers implements Logins {
         SshHost.Keys keys =
                 (hop == null ? host(Objects.requireNonNull(machine), target) : hop).keys();
         keys.files().forEach(file -> identities.add(new SshIdentity.Candidate(file)));
+        keys.certificates().forEach(file -> identities.add(new SshIdentity.Certificate(file)));
         if (keys.agent() != null && Files.exists(keys.agent())) {
             identities.add(new SshIdentity.Agent(keys.agent(), keys.only()));
         }

@@ -17,6 +17,7 @@ final class HostReading {
     private static final String JUMP = "proxyjump";
     private static final String COMMAND = "proxycommand";
     private static final String KEY_FILE = "identityfile";
+    private static final String CERTIFICATE_FILE = "certificatefile";
     private static final Set<String> USED =
             Set.of(
                     "hostname",
@@ -25,19 +26,16 @@ final class HostReading {
                     "identitiesonly",
                     "identityagent",
                     KEY_FILE,
+                    CERTIFICATE_FILE,
                     JUMP,
                     COMMAND);
 
     /// These change which host ssh reaches, from where, or with which key; belt only names them.
     private static final List<String> UNSUPPORTED =
-            List.of(
-                    "canonicalizehostname",
-                    "bindaddress",
-                    "bindinterface",
-                    "certificatefile",
-                    "pkcs11provider");
+            List.of("canonicalizehostname", "bindaddress", "bindinterface", "pkcs11provider");
 
-    private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
+    private static final List<String> DEFAULT_KEYS =
+            List.of("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk");
 
     private final SshConfig.Operator operator;
     private final String alias;
@@ -45,6 +43,7 @@ final class HostReading {
     private final int toldPort;
     private final Map<String, Directive> first = new HashMap<>();
     private final List<Directive> keyFiles = new ArrayList<>();
+    private final List<Directive> certificateFiles = new ArrayList<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Expansion expansion;
     private boolean active = true;
@@ -116,6 +115,8 @@ final class HostReading {
             }
         } else if (keyword.equals(KEY_FILE)) {
             keyFiles.add(each);
+        } else if (keyword.equals(CERTIFICATE_FILE)) {
+            certificateFiles.add(each);
         } else {
             first.put(keyword, each);
         }
@@ -245,13 +246,17 @@ final class HostReading {
                         ? DEFAULT_KEYS.stream()
                                 .map(name -> operator.home().resolve(".ssh").resolve(name))
                                 .toList()
-                        : keyFiles.stream()
-                                .filter(each -> !each.value().equalsIgnoreCase("none"))
-                                .flatMap(each -> expansion.path(each, tokens).stream())
-                                .distinct()
-                                .toList();
+                        : paths(keyFiles, tokens);
         boolean only = Stream.ofNullable(first.get("identitiesonly")).anyMatch(HostReading::yes);
-        return new SshHost.Keys(files, only, agent(tokens));
+        return new SshHost.Keys(files, only, agent(tokens), paths(certificateFiles, tokens));
+    }
+
+    private List<Path> paths(List<Directive> lines, Map<Character, String> tokens) {
+        return lines.stream()
+                .filter(each -> !each.value().equalsIgnoreCase("none"))
+                .flatMap(each -> expansion.path(each, tokens).stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean yes(Directive from) {

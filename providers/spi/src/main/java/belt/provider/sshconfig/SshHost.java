@@ -23,8 +23,15 @@ public record SshHost(
     /// @param files the private keys' files, in order; they need not exist
     /// @param only whether an agent's keys are used only if one of the files names them (`IdentitiesOnly`)
     /// @param agent the agent's socket; null for none
-    public record Keys(List<Path> files, boolean only, @Nullable Path agent) {
+    /// @param certificates the files of `CertificateFile`
+    public record Keys(
+            List<Path> files, boolean only, @Nullable Path agent, List<Path> certificates) {
+        public Keys(List<Path> files, boolean only, @Nullable Path agent) {
+            this(files, only, agent, List.of());
+        }
+
         public Keys {
+            certificates = List.copyOf(certificates);
             files = List.copyOf(files);
         }
     }

@@ -52,7 +52,7 @@ record OpenSshReading(Operator operator, String alias, @Nullable String user, in
         }
         var keys = new LinkedHashSet<String>();
         for (String key : values(said, "identityfile")) {
-            if (key.matches("none|~/.ssh/id_(.*_sk|xmss|dsa)")) {
+            if (key.matches("none|~/.ssh/id_(xmss|dsa)")) {
                 continue; // the manual lists the default keys that belt tries
             }
             Optional<String> file = expanded(key);

@@ -216,7 +216,7 @@ class SshConfigAsOpenSshTest {
     @Test
     void whatWouldChangeTheConnectionIsNamed() throws Exception {
         announces("CanonicalizeHostname yes", "1: canonicalizehostname is not supported");
-        announces("CertificateFile /a", "1: certificatefile is not supported");
+        announces("PKCS11Provider /a", "1: pkcs11provider is not supported");
         assertThat(web("CanonicalizeHostname no\nHost db\nBindInterface eth0").name())
                 .isEqualTo("web");
     }

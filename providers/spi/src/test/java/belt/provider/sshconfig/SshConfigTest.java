@@ -106,7 +106,11 @@ class SshConfigTest {
         assertThat(host(config, "third").keys().agent()).isEqualTo(Path.of("/run/agent"));
         assertThat(host(config, "third").keys().files())
                 .containsExactly(
-                        ssh.resolve("id_rsa"), ssh.resolve("id_ecdsa"), ssh.resolve("id_ed25519"));
+                        ssh.resolve("id_rsa"),
+                        ssh.resolve("id_ecdsa"),
+                        ssh.resolve("id_ecdsa_sk"),
+                        ssh.resolve("id_ed25519"),
+                        ssh.resolve("id_ed25519_sk"));
     }
 
     @Test

@@ -13,8 +13,10 @@ import com.jcraft.jsch.SSHAgentConnector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ public final class Identities {
     private final List<Agent> agents = new ArrayList<>();
 
     private final List<Path> files = new ArrayList<>();
+    private final List<Path> unusable = new ArrayList<>();
+    private final Map<Path, SshPublicKey> certificates = new LinkedHashMap<>();
 
     /// Their public parts, if an agent may hold the private ones.
     private final Set<SshPublicKey> named = new LinkedHashSet<>();
@@ -51,12 +55,19 @@ public final class Identities {
                 case SshIdentity.InMemory(String name, Secret key) ->
                         loaded.open.add(KeyFiles.identity(name, key));
                 case SshIdentity.Candidate(Path file) -> loaded.addCandidate(file, passphrases);
+                case SshIdentity.Certificate(Path file) -> loaded.addCertificate(file);
             }
         }
+        loaded.files.forEach(file -> loaded.addCertificate(KeyFiles.certificateOf(file)));
         if (!loaded.agents.isEmpty()) {
+            loaded.named.addAll(loaded.certificates.values());
             loaded.files.forEach(file -> KeyFiles.publicPart(file).ifPresent(loaded.named::add));
         }
         return loaded;
+    }
+
+    private void addCertificate(Path file) {
+        KeyFiles.publicIn(file).ifPresent(certificate -> certificates.put(file, certificate));
     }
 
     private void addFile(Path file, @Nullable Secret passphrase, KeyPassphrases passphrases) {
@@ -65,6 +76,10 @@ public final class Identities {
                     SshProblem.KEY_UNREADABLE, "cannot read the private key " + file);
         }
         files.add(file);
+        if (KeyFiles.hasForeignType(file)) {
+            unusable.add(file);
+            return;
+        }
         boolean closed = KeyFiles.isLocked(file);
         if (closed && passphrase != null && !KeyFiles.opens(file, passphrase)) {
             throw new BeltException.MissingCredentials(
@@ -73,7 +88,7 @@ public final class Identities {
                     .withRemedy(agentFirst + "ssh-add " + ShellWords.quote(file.toString()));
         }
         if (closed && passphrase == null) {
-            SshPublicKey offered = KeyFiles.offered(file).orElse(null);
+            SshPublicKey offered = KeyFiles.publicPart(file).orElse(null);
             locked.add(new LockedKey(file, offered, explained(passphrases)));
         } else {
             open.add(KeyFiles.identity(file, passphrase));
@@ -100,7 +115,7 @@ public final class Identities {
                 files.add(file);
             }
         } catch (BeltException.InvalidInput _) {
-            // only the public part, or a key in a hardware token: an agent may have it
+            unusable.add(file); // if it is only the public part, an agent may have the key
         }
     }
 
@@ -108,16 +123,16 @@ public final class Identities {
     ///
     /// @param connectProgress notified while a person is being asked
     public OfferedKeys offer(ConnectProgress connectProgress) {
-        var offered = new OfferedKeys(connectProgress, agentFirst);
+        var offered = new OfferedKeys(connectProgress, agentFirst, certificates);
         open.forEach(offered::add);
-        var held = new LinkedHashSet<SshPublicKey>();
+
         var others = new ArrayList<Identity>();
         for (Agent agent : agents) {
             for (Identity each : agent.keys().getIdentities()) {
                 byte[] blob = each.getPublicKeyBlob();
                 SshPublicKey key = blob == null ? null : SshPublicKey.ofBlob(blob);
                 if (key != null && named.contains(key)) {
-                    held.add(key);
+
                     offered.add(each);
                 } else if (!agent.named()) {
                     others.add(each);
@@ -126,13 +141,8 @@ public final class Identities {
         }
         others.forEach(offered::add);
         // keys with a passphrase come last; those that an agent holds need none
-        locked.stream()
-                .filter(each ->
-                        held.isEmpty()
-                                || KeyFiles.publicPart(each.file())
-                                        .filter(held::contains)
-                                        .isEmpty())
-                .forEach(offered::add);
+        locked.forEach(offered::add);
+        unusable.forEach(offered::addUnusable);
         return offered;
     }
 

@@ -8,9 +8,12 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.KeyPair;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,19 +32,20 @@ public final class KeyFiles {
         return load(file).decrypt(bytes(passphrase));
     }
 
-    /// The key, ready to sign, with the certificate beside it.
+    /// The key, ready to sign.
     ///
     /// @param passphrase null if it has none
     public static Identity identity(Path file, @Nullable Secret passphrase) {
-        Path certificate = beside(file, "-cert.pub");
+
         var jsch = new JSch();
         try {
             jsch.addIdentity(
                     file.toString(),
-                    Files.isReadable(certificate) ? certificate.toString() : null,
+                    Files.readAllBytes(file),
+                    null,
                     passphrase == null ? null : bytes(passphrase));
             return jsch.getIdentityRepository().getIdentities().getFirst();
-        } catch (JSchException e) {
+        } catch (JSchException | IOException e) {
             throw unusable(file, e);
         }
     }
@@ -57,15 +61,49 @@ public final class KeyFiles {
         }
     }
 
-    /// The part offered to a server before the private key is needed: the certificate, else the public key. Read from
-    /// beside the private key or, in OpenSSH's own form, from its file.
-    public static Optional<SshPublicKey> offered(Path file) {
-        return publicIn(beside(file, "-cert.pub")).or(() -> publicPart(file));
+    /// Where ssh looks for a key's certificate.
+    static Path certificateOf(Path file) {
+        return beside(file, "-cert.pub");
     }
 
     /// The public key of a key file, also if only the public part exists.
     public static Optional<SshPublicKey> publicPart(Path file) {
-        return publicIn(beside(file, ".pub")).or(() -> publicIn(file)).or(() -> publicOf(file));
+        return publicIn(beside(file, ".pub"))
+                .or(() -> publicIn(file))
+                .or(() -> inHeader(file))
+                .or(() -> publicOf(file));
+    }
+
+    /// OpenSSH's format has the public key in clear text, also for types that JSch cannot load.
+    private static Optional<SshPublicKey> inHeader(Path file) {
+        try {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            if (!text.startsWith("-----BEGIN OPENSSH")) {
+                return Optional.empty();
+            }
+            var data =
+                    ByteBuffer.wrap(Base64.getMimeDecoder().decode(text.replaceAll("-----.*", "")));
+            data.position("openssh-key-v1\0".length());
+            for (int field = 0; field < 3; field++) { // the cipher, the KDF, and its options
+                int length = data.getInt();
+                data.position(data.position() + length);
+            }
+            data.position(data.position() + Integer.BYTES); // the number of keys
+            int length = data.getInt();
+            data.limit(data.position() + length);
+            var blob = new byte[data.remaining()];
+            data.get(blob);
+            return Optional.of(SshPublicKey.ofBlob(blob));
+        } catch (IOException | IllegalArgumentException | BufferUnderflowException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Whether the file has a key of a type that belt cannot sign with by itself.
+    static boolean hasForeignType(Path file) {
+        return inHeader(file)
+                .filter(key -> KeyTypes.isFido(key.type()) || !KeyTypes.isSupported(key.type()))
+                .isPresent();
     }
 
     private static Optional<SshPublicKey> publicOf(Path file) {
@@ -77,7 +115,7 @@ public final class KeyFiles {
         }
     }
 
-    private static Optional<SshPublicKey> publicIn(Path file) {
+    static Optional<SshPublicKey> publicIn(Path file) {
         try {
             return Files.isReadable(file)
                     ? SshPublicKey.parse(Files.readString(file, StandardCharsets.ISO_8859_1))
@@ -103,7 +141,7 @@ public final class KeyFiles {
         return passphrase.reveal().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static BeltException unusable(Path file, JSchException cause) {
+    private static BeltException unusable(Path file, Exception cause) {
         return new BeltException.InvalidInput(
                 SshProblem.KEY_UNREADABLE, file + " is not a supported private key", cause);
     }

@@ -17,7 +17,7 @@ public final class LockedKey {
     private @Nullable BeltException refusal;
 
     /// @param file the private key's file
-    /// @param offered the public key or certificate; null if only the private key contains it
+    /// @param offered the public key; null if only the private key contains it
     public LockedKey(Path file, @Nullable SshPublicKey offered, KeyPassphrases passphrases) {
         this.file = file;
         this.offered = offered;

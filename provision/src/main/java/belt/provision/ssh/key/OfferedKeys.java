@@ -10,8 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.Vector;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
 /// The keys of one login, in the order offered. Records why a key that the server accepted could not be decrypted.
@@ -21,26 +25,88 @@ public final class OfferedKeys implements IdentityRepository {
     private final ConnectProgress connectProgress;
     private final String agentFirst;
     private final List<Identity> keys = new ArrayList<>();
+    private final Map<Path, SshPublicKey> certificates;
+    private final Set<SshPublicKey> presented = new HashSet<>();
+    private final Set<String> unused = new CopyOnWriteArraySet<>();
+    private @Nullable Path forAgent;
+    private boolean hasLocked;
     private volatile @Nullable BeltException closed;
     private volatile boolean waited;
 
     /// @param agentFirst what starts an agent, to stand before `ssh-add`; empty if one runs
-    OfferedKeys(ConnectProgress connectProgress, String agentFirst) {
+    /// @param certificates by file; each is offered before the key that it certifies
+    OfferedKeys(
+            ConnectProgress connectProgress,
+            String agentFirst,
+            Map<Path, SshPublicKey> certificates) {
+        this.certificates = certificates;
         this.connectProgress = connectProgress;
         this.agentFirst = agentFirst;
     }
 
     public void add(Identity key) {
-        keys.add(key);
+        SshPublicKey own = publicPart(key);
+        if (own != null && !KeyTypes.isSupported(own.type())) {
+            skip(key.getName(), "the key type " + own.type() + " is not supported");
+            return;
+        }
+        certificates.forEach((file, certificate) -> {
+            if (own == null
+                    ? file.equals(KeyFiles.certificateOf(Path.of(key.getName())))
+                    : certificate.certifies(own)) {
+                present(file.toString(), certificate, key);
+            }
+        });
+        if (own == null) {
+            keys.add(key);
+        } else {
+            present(key.getName(), own, key);
+        }
+    }
+
+    /// Servers limit the number of attempts, so nothing is offered twice.
+    private void present(String name, SshPublicKey key, Identity signer) {
+        if (presented.add(key)) {
+            keys.add(
+                    new PresentedKey(
+                            name,
+                            key,
+                            signer,
+                            () ->
+                                    skip(
+                                            name,
+                                            "signing was declined; confirm the request, or connect and touch the security key")));
+        }
+    }
+
+    /// Records a key file that belt cannot sign with, to explain a refused login.
+    void addUnusable(Path file) {
+        SshPublicKey key = KeyFiles.publicPart(file).orElse(null);
+        if (key == null) {
+            skip(file.toString(), "it is not a private key in OpenSSH or PEM format");
+        } else if (!KeyTypes.isSupported(key.type())) {
+            skip(file.toString(), "the key type " + key.type() + " is not supported");
+        } else if (!presented.contains(key)) {
+            skip(file.toString(), "this " + key.type() + " key works only through an SSH agent");
+            if (KeyTypes.isFido(key.type())) {
+                forAgent = file;
+            }
+        }
+    }
+
+    private void skip(String name, String reason) {
+        unused.add("cannot use " + name + ": " + reason);
     }
 
     public void add(LockedKey key) {
-        keys.add(new Turn(key));
+        int before = keys.size();
+        add(new Turn(key));
+        hasLocked |= keys.size() > before;
     }
 
     /// Whether there is exactly one, which needs no passphrase.
     public boolean isOne() {
-        return keys.size() == 1 && !(keys.getFirst() instanceof Turn);
+        return keys.size() == 1 && !hasLocked;
     }
 
     /// Why a key that the server would have accepted could not be used; null if there was none.
@@ -53,8 +119,18 @@ public final class OfferedKeys implements IdentityRepository {
         return waited;
     }
 
-    /// Adds to a refused login which keys were tried, and the command that brings the first of them to the machine.
+    /// Adds to a refused login which keys were tried, which could not be used, and a command that helps.
     public BeltException explain(SshTarget target, BeltException refusal) {
+        var lines = new ArrayList<>(unused);
+        lines.addFirst(withTried(target, refusal).detail().orElse(""));
+        refusal.withDetail(String.join("\n", lines));
+        return forAgent == null
+                ? refusal
+                : refusal.withRemedy(
+                        agentFirst + "ssh-add " + ShellWords.quote(forAgent.toString()));
+    }
+
+    private BeltException withTried(SshTarget target, BeltException refusal) {
         if (keys.isEmpty()) {
             return refusal.withDetail("there was no key to try")
                     .withRemedy(agentFirst.isEmpty() ? "ssh-add -l" : agentFirst + "ssh-add");

@@ -22,6 +22,9 @@ public sealed interface SshIdentity {
     /// format. With only the public part in the file or beside it (`.pub`), an agent must hold the private one.
     record Candidate(Path file) implements SshIdentity {}
 
+    /// A certificate for one of the other keys, as `CertificateFile` names it. It is skipped if the file is missing.
+    record Certificate(Path file) implements SshIdentity {}
+
     /// A running SSH agent. Only its keys are tried.
     ///
     /// @param socket its Unix socket, the value of `SSH_AUTH_SOCK`

@@ -40,6 +40,24 @@ public record SshPublicKey(String type, String base64) {
         return new SshPublicKey(type, Base64.getEncoder().encodeToString(blob));
     }
 
+    /// Whether this is a certificate for a key. A certificate starts with its type, a nonce, and the fields of that key.
+    boolean certifies(SshPublicKey key) {
+        if (type.equals(key.type) || !KeyTypes.plain(type).equals(key.type)) {
+            return false;
+        }
+        ByteBuffer fields = key.afterType();
+        ByteBuffer own = afterType();
+        int nonce = own.remaining() < Integer.BYTES ? -1 : own.getInt();
+        return nonce >= 0
+                && nonce <= own.remaining() - fields.remaining()
+                && own.slice(own.position() + nonce, fields.remaining()).equals(fields);
+    }
+
+    private ByteBuffer afterType() {
+        return ByteBuffer.wrap(Base64.getDecoder().decode(base64))
+                .position(Integer.BYTES + type.length());
+    }
+
     /// `SHA256:…` as `ssh-keygen -l` prints it.
     public String fingerprint() {
         byte[] digest = Sha256.digest(Base64.getDecoder().decode(base64));
