@@ -23,9 +23,14 @@ public final class DockerEngine implements AutoCloseable {
     /// For cheap requests: only a dead engine, or a nearly dead host, takes longer.
     private static final Duration BRIEF = Duration.ofSeconds(10);
 
+    private static final LogLimits LOG_LIMITS = new LogLimits(Path.of("/etc/docker/daemon.json"));
+
     private final EngineApi api;
     private volatile @Nullable JsonNode knownVersion;
     private final Duration brief;
+
+    /// From the latest {@link #facts}, which a node reads before it receives tasks.
+    private volatile String defaultLogDriver = "";
 
     private DockerEngine(EngineApi api, Duration brief) {
         this.api = api;
@@ -59,6 +64,7 @@ public final class DockerEngine implements AutoCloseable {
     /// The engine runs several programs for `/version`, so that request is repeated only after an upgrade.
     private EngineFacts readFacts() throws InterruptedException {
         JsonNode info = api.get("/info");
+        defaultLogDriver = info.path("LoggingDriver").asText();
         JsonNode version = knownVersion;
         if (version == null || !version.path("Version").equals(info.path("ServerVersion"))) {
             version = api.get("/version");
@@ -150,7 +156,9 @@ public final class DockerEngine implements AutoCloseable {
             LaterApi.check(wanted, api.get("/version").path("ApiVersion").asText());
         }
         String path = "/containers/create?name=" + EngineApi.encode(wanted.name());
-        String id = api.post(path, ContainerBody.of(wanted)).path("Id").asText();
+        NewContainer limited =
+                wanted.withLogDriver(LOG_LIMITS.applyTo(wanted.logDriver(), defaultLogDriver));
+        String id = api.post(path, ContainerBody.of(limited)).path("Id").asText();
         connect(id, wanted);
         return id;
     }

@@ -46,6 +46,10 @@ public record NewContainer(
         this(name, spec, labels, limits, logDriver, ports, network, List.of());
     }
 
+    NewContainer withLogDriver(@Nullable LogDriver other) {
+        return new NewContainer(name, spec, labels, limits, other, ports, network, attachments);
+    }
+
     /// @param network the engine's id for it
     /// @param addresses without prefix lengths
     public record Attachment(String network, List<String> addresses) {

@@ -1,0 +1,43 @@
+package belt.engine;
+
+import belt.model.LogDriver;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The log rotation settings of `daemon.json`. An engine reads them only when it starts, and belt does not restart an engine
+/// that was already running. Passing them with each container gives tasks the limits that they would have after a restart.
+record LogLimits(Path config) {
+    /// @param requested the service's settings, which take precedence
+    /// @param runningDefault the default driver of the running engine
+    @Nullable LogDriver applyTo(@Nullable LogDriver requested, String runningDefault) {
+        LogDriver own = requested == null ? new LogDriver("", Map.of()) : requested;
+        JsonNode settings = read();
+        String driver = own.name().isEmpty() ? runningDefault : own.name();
+        if (!driver.equals(settings.path("log-driver").asText("json-file"))
+                || own.options().containsKey("max-size")) {
+            return requested;
+        }
+        var options = new HashMap<>(own.options());
+        for (String key : List.of("max-size", "max-file")) {
+            JsonNode value = settings.path("log-opts").path(key);
+            if (value.isTextual()) {
+                options.putIfAbsent(key, value.asText());
+            }
+        }
+        return options.containsKey("max-size") ? new LogDriver(driver, options) : requested;
+    }
+
+    private JsonNode read() {
+        try {
+            return EngineApi.json().readTree(config.toFile());
+        } catch (IOException _) {
+            return MissingNode.getInstance(); // the engine's own defaults apply
+        }
+    }
+}
