@@ -23,6 +23,12 @@ public interface ProviderType {
     /// @return the unmet requirements, each with a fix; empty if all are met
     List<Missing> preflight();
 
+    /// Those of these Debian packages that must first be installed on this host for new machines to have them. Empty
+    /// unless machines are made from this host's files.
+    default List<String> hostPackagesFor(List<String> machinePackages) {
+        return List.of();
+    }
+
     /// Binds it to one account and one cluster. Makes no call to the provider.
     ///
     /// @throws BeltException.MissingCredentials if it needs credentials and the context has none

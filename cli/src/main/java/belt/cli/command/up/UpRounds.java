@@ -264,12 +264,7 @@ final class UpRounds {
                         && compose.runsHello();
         boolean makes = steps.stream().anyMatch(UpStep.MakeMachines.class::isInstance);
         return needs.stream()
-                .map(type ->
-                        HostRequirements.of(type)
-                                .with(
-                                        makes && type.name().equals("local")
-                                                ? compose.nodePackages()
-                                                : List.of()))
+                .map(type -> HostRequirements.of(type, makes ? compose.nodePackages() : List.of()))
                 .map(each -> loads ? each.all() : each)
                 .toList();
     }

@@ -3,11 +3,8 @@ package belt.operations.machines.machine;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.provider.Missing;
 import belt.provider.ProviderType;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What a provider needs on the operator's own host: looked up before anything is made, installed only with consent.
 ///
@@ -23,6 +20,11 @@ public record HostRequirements(
     }
 
     public static HostRequirements of(ProviderType provider) {
+        return of(provider, List.of());
+    }
+
+    /// @param machinePackages additional Debian packages that new machines need
+    public static HostRequirements of(ProviderType provider, List<String> machinePackages) {
         var packages = new ArrayList<String>();
         var blocking = new ArrayList<Missing>();
         for (Missing missing : provider.preflight()) {
@@ -32,22 +34,9 @@ public record HostRequirements(
                 packages.add(missing.debianPackage());
             }
         }
-        boolean hello = !provider.name().equals("local") || HelloSource.isReady();
+        packages.addAll(provider.hostPackagesFor(machinePackages));
         return new HostRequirements(
-                packages, hello ? List.of() : List.of(HelloSource.PACKAGE), blocking);
-    }
-
-    /// With those of some packages that this host lacks: its local machines get their programs from it.
-    ///
-    /// @param programs each in a package of its name
-    public HostRequirements with(List<String> programs) {
-        Stream<String> lacking =
-                programs.stream()
-                        .filter(name ->
-                                Stream.of("/usr/bin", "/usr/sbin")
-                                        .noneMatch(folder -> Files.exists(Path.of(folder, name))));
-        return new HostRequirements(
-                Stream.concat(packages.stream(), lacking).toList(), optional, blocking);
+                packages, provider.hostPackagesFor(List.of(HelloSource.PACKAGE)), blocking);
     }
 
     /// The same with nothing optional: all of it is needed.

@@ -8,13 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /// Installs Debian packages on the operator's host without letting any of them start or enable a daemon: belt only needs
-/// their files.
+/// their files. It fails instead of removing a package.
 final class PackageInstaller {
     /// invoke-rc.d asks it; 101 forbids every start (Debian policy, `invoke-rc.d(8)`).
     private static final Path POLICY = Path.of("/usr/sbin/policy-rc.d");
@@ -30,6 +31,25 @@ final class PackageInstaller {
                     Path.of("/etc/rc5.d"),
                     Path.of("/etc/rc6.d"));
 
+    /// The comment identifies a policy that an interrupted run left behind.
+    private static final String FORBID =
+            "#!/bin/sh\n# Written by belt while it installs packages.\nexit 101\n";
+
+    /// The arguments of apt-get before the package names.
+    private static final List<String> INSTALL =
+            List.of(
+                    "install",
+                    "-y",
+                    "-q",
+                    "--no-remove",
+                    "--no-install-recommends",
+                    "-oDPkg::Lock::Timeout=300",
+                    "-oDpkg::Options::=--force-confold");
+
+    private static final int DETAIL_LINES = 12;
+
+    private record Result(boolean succeeded, List<String> lastLines) {}
+
     private final Reporter out;
 
     PackageInstaller(Reporter out) {
@@ -41,16 +61,18 @@ final class PackageInstaller {
         Set<Path> before = links();
         boolean forbade = forbidStarts();
         try {
-            if (!apt(List.of("install", "-y", "-q", "--no-install-recommends"), packages)) {
+            if (!apt(INSTALL, packages).succeeded()) {
                 apt(List.of("update", "-q"), List.of());
-                if (!apt(List.of("install", "-y", "-q", "--no-install-recommends"), packages)) {
+                Result result = apt(INSTALL, packages);
+                if (!result.succeeded()) {
                     throw new BeltException.OperationFailed(
                                     OperateProblem.PACKAGES,
                                     "packages "
                                             + String.join(", ", packages)
                                             + " could not be installed")
+                            .withDetail(String.join("\n", result.lastLines()))
                             .withRemedy(
-                                    "apt-get update && apt-get install "
+                                    "apt-get update && apt-get install --no-remove "
                                             + String.join(" ", packages));
                 }
             }
@@ -62,22 +84,31 @@ final class PackageInstaller {
         }
     }
 
-    private boolean apt(List<String> words, List<String> packages) throws InterruptedException {
+    private Result apt(List<String> words, List<String> packages) throws InterruptedException {
         var command = new ArrayList<String>(List.of("apt-get"));
         command.addAll(words);
         command.addAll(packages);
         try {
             var builder = new ProcessBuilder(command).redirectErrorStream(true);
             builder.environment().put("DEBIAN_FRONTEND", "noninteractive");
+            builder.environment().put("LC_ALL", "C");
+            // Ubuntu's needrestart would otherwise restart the user's services without asking.
+            builder.environment().put("NEEDRESTART_SUSPEND", "1");
             builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
             Process process = builder.start();
+            var last = new ArrayDeque<String>();
             try (var output = process.inputReader(StandardCharsets.UTF_8)) {
-                output.lines()
-                        .filter(line -> line.startsWith("Setting up"))
-                        .forEach(line ->
-                                out.say(line.replaceFirst("Setting up (\\S+).*", "installed $1")));
+                for (String line = output.readLine(); line != null; line = output.readLine()) {
+                    if (line.startsWith("Setting up")) {
+                        out.say(line.replaceFirst("Setting up (\\S+).*", "installed $1"));
+                    }
+                    last.add(line);
+                    if (last.size() > DETAIL_LINES) {
+                        last.remove();
+                    }
+                }
             }
-            return process.waitFor() == 0;
+            return new Result(process.waitFor() == 0, List.copyOf(last));
         } catch (IOException e) {
             throw new BeltException.Refused(
                             OperateProblem.PACKAGES,
@@ -88,11 +119,11 @@ final class PackageInstaller {
     }
 
     private static boolean forbidStarts() {
-        if (Files.exists(POLICY)) {
-            return false;
-        }
         try {
-            Files.writeString(POLICY, "#!/bin/sh\nexit 101\n");
+            if (Files.exists(POLICY)) {
+                return Files.readString(POLICY, StandardCharsets.ISO_8859_1).equals(FORBID);
+            }
+            Files.writeString(POLICY, FORBID);
             Files.setPosixFilePermissions(POLICY, PosixFilePermissions.fromString("rwxr-xr-x"));
             return true;
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The image `hello`, which belt makes itself from this host's static busybox. Local machines always have it, others where a
 /// file of `belt up` runs it.
@@ -16,8 +17,16 @@ public final class HelloSource {
     /// The Debian package that it is made from.
     public static final String PACKAGE = "busybox-static";
 
+    /// Where the package cannot be installed, the local provider has it in one of its caches.
     private static final List<Path> BUSYBOX =
-            List.of(Path.of("/bin/busybox"), Path.of("/usr/bin/busybox"));
+            Stream.of(
+                            "/",
+                            "/var/cache/belt-local/busybox-static/packages/busybox-static",
+                            "/var/cache/belt-local/debian-13")
+                    .flatMap(root ->
+                            Stream.of(
+                                    Path.of(root, "bin/busybox"), Path.of(root, "usr/bin/busybox")))
+                    .toList();
 
     private HelloSource() {}
 
@@ -29,11 +38,6 @@ public final class HelloSource {
     /// Whether a machine can have it.
     public static boolean isFor(Machine machine) {
         return !MachineLabels.NO_ENGINE.equals(machine.labels().get(MachineLabels.ENGINE));
-    }
-
-    /// Whether it can be made here.
-    public static boolean isReady() {
-        return busybox().isPresent();
     }
 
     private static Optional<Path> busybox() {

@@ -8,7 +8,9 @@ public enum OperateProblem implements ProblemCode {
             "host.cannot-run-here",
             "Fix the reported problem on this host, then run the command again"),
     NEEDS_ROOT("host.needs-root", "Run the same command with sudo"),
-    PACKAGES("host.packages-missing", "Install the listed packages with apt-get"),
+    PACKAGES(
+            "host.packages-missing",
+            "Install the listed packages with this host's package manager"),
     NO_BUNDLE("host.no-node-bundle", "Build belt again: ./belt version"),
     NO_SUCH_VERSION(
             "host.no-such-bundle",

@@ -2,6 +2,7 @@ package belt.provider.local;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The accounts of a base: the host's system accounts with their ids (the copied files belong to them), without
 /// personal accounts, group memberships, or passwords.
@@ -27,6 +28,19 @@ final class BaseAccounts {
                 .filter(fields -> fields.length == 7 && isSystem(fields[2]))
                 .map(fields -> fields[0] + ":*:19000:0:99999:7:::\n")
                 .collect(Collectors.joining());
+    }
+
+    /// Adds the system group that owns the engine's socket. The host lacks it unless a package installed Docker there.
+    static List<String> withDockerGroup(List<String> host) {
+        String groups = group(host);
+        if (groups.lines().anyMatch(line -> line.startsWith("docker:"))) {
+            return host;
+        }
+        int id = FIRST_PERSON - 1;
+        while (groups.contains(":" + id + ":")) {
+            id--;
+        }
+        return Stream.concat(host.stream(), Stream.of("docker:x:" + id + ":")).toList();
     }
 
     static String group(List<String> host) {

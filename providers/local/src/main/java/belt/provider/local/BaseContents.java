@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The host's files that a base is made of: those of its packages, by their real paths (Debian's lists still say
@@ -60,6 +61,22 @@ record BaseContents(Path root, Path dpkg) {
     private static final Set<String> OURS =
             Set.of("/etc/ssh/sshd_config", "/etc/hostname", "/etc/hosts", "/etc/resolv.conf");
 
+    /// The settings of the user's own Docker, which machines must not inherit.
+    private static final List<String> ENGINE_SETTINGS =
+            List.of("/etc/docker/", "/etc/containerd/", "/etc/default/docker");
+
+    /// The names of the executable files in these packages.
+    Set<String> programs(Collection<DebianPackages.Installed> packages) {
+        return packages.stream()
+                .filter(each -> Files.exists(fileList(each)))
+                .flatMap(each -> listed(each).stream())
+                .filter(path -> path.matches("/.*(bin|/cli-plugins)/[^/]+"))
+                .map(path -> root.resolve(path.substring(1)))
+                .filter(Files::isExecutable)
+                .map(file -> String.valueOf(file.getFileName()))
+                .collect(Collectors.toSet());
+    }
+
     /// The paths to copy, relative to the root, folders before their content.
     SequencedSet<String> paths(Collection<DebianPackages.Installed> packages) {
         var paths = new LinkedHashSet<String>();
@@ -91,10 +108,14 @@ record BaseContents(Path root, Path dpkg) {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
-    private List<String> listed(DebianPackages.Installed each) {
+    private Path fileList(DebianPackages.Installed each) {
         Path info = dpkg.resolve("info");
         Path qualified = info.resolve(each.name() + ":" + each.architecture() + ".list");
-        Path file = Files.exists(qualified) ? qualified : info.resolve(each.name() + ".list");
+        return Files.exists(qualified) ? qualified : info.resolve(each.name() + ".list");
+    }
+
+    private List<String> listed(DebianPackages.Installed each) {
+        Path file = fileList(each);
         try {
             return Files.readAllLines(file);
         } catch (IOException e) {
@@ -103,7 +124,9 @@ record BaseContents(Path root, Path dpkg) {
     }
 
     private boolean wanted(String path, DebianPackages.Installed owner) {
-        if (path.equals("/.") || OURS.contains(path)) {
+        if (path.equals("/.")
+                || OURS.contains(path)
+                || ENGINE_SETTINGS.stream().anyMatch(path::startsWith)) {
             return false;
         }
         if (LEFT_OUT.stream().anyMatch((path + "/")::startsWith)) {

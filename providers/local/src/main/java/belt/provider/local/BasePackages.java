@@ -1,26 +1,20 @@
 package belt.provider.local;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-/// The packages in a machine's root, besides the essential ones and all dependencies.
+/// The packages in a machine's root, besides the engine, the essential ones and all dependencies.
 final class BasePackages {
     /// Required for a working machine; checked by preflight.
     static final List<String> REQUIRED =
-            List.of(
-                    "openssh-server",
-                    "tini",
-                    "iproute2",
-                    "nftables",
-                    "iptables",
-                    "procps",
-                    "docker.io");
+            List.of("openssh-server", "tini", "iproute2", "nftables", "iptables", "procps");
+
+    /// Gives machines their outbound network. They also start without it.
+    static final String UPLINK = "slirp4netns";
 
     /// Copied if the host has them.
     private static final List<String> WELCOME =
             List.of(
-                    "docker-cli", // from Debian 13 on no longer a part of docker.io
-                    "docker-buildx",
                     "ca-certificates",
                     "busybox-static",
                     "sudo",
@@ -35,6 +29,7 @@ final class BasePackages {
                     "xz-utils",
                     "conntrack",
                     "dnsmasq-base",
+                    UPLINK,
                     "wireguard-go",
                     "wireguard-tools",
                     "ethtool",
@@ -54,16 +49,14 @@ final class BasePackages {
 
     private BasePackages() {}
 
-    private static List<String> required(MachineRecord.Init init) {
-        return init == MachineRecord.Init.TINI
-                ? REQUIRED
-                : Stream.concat(REQUIRED.stream(), SYSTEMD.stream()).toList();
-    }
-
-    static List<String> of(MachineRecord.Init init) {
-        Stream<String> more =
-                init == MachineRecord.Init.TINI ? Stream.of() : SYSTEMD_WELCOME.stream();
-        return Stream.concat(Stream.concat(required(init).stream(), WELCOME.stream()), more)
-                .toList();
+    static List<String> of(MachineRecord.Init init, List<String> engine) {
+        var packages = new ArrayList<>(REQUIRED);
+        packages.addAll(engine);
+        packages.addAll(WELCOME);
+        if (init == MachineRecord.Init.SYSTEMD) {
+            packages.addAll(SYSTEMD);
+            packages.addAll(SYSTEMD_WELCOME);
+        }
+        return packages;
     }
 }

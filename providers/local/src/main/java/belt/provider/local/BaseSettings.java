@@ -34,6 +34,7 @@ record BaseSettings(Path host, Path base) {
                     "var/lib/apt/lists/partial",
                     "var/lib/docker",
                     "var/log",
+                    "etc/containerd",
                     "etc/modules-load.d",
                     "etc/ssh/sshd_config.d",
                     "etc/apt/apt.conf.d");
@@ -81,6 +82,13 @@ record BaseSettings(Path host, Path base) {
             account  required pam_unix.so
             session  optional pam_limits.so
             session  optional pam_env.so
+            """;
+
+    /// containerd's default directory is on the machine's overlay, which cannot hold the overlays of containers.
+    private static final String CONTAINERD =
+            """
+            version = 2
+            root = "/var/lib/docker/containerd-root"
             """;
 
     /// For systemd as the first process: no hardware, no consoles, no timers that access the network.
@@ -146,6 +154,7 @@ record BaseSettings(Path host, Path base) {
         alternatives();
         dpkg(packages);
         ssh();
+        Files.writeString(base.resolve("etc/containerd/config.toml"), CONTAINERD);
         Files.writeString(base.resolve("etc/timezone"), "Etc/UTC\n");
         place(base.resolve("etc/mtab"), "../proc/self/mounts");
         copyTo("usr/share/base-files/dot.bashrc", "root/.bashrc");
@@ -157,7 +166,8 @@ record BaseSettings(Path host, Path base) {
 
     private void accounts() throws IOException {
         List<String> passwd = Files.readAllLines(host.resolve("etc/passwd"));
-        List<String> group = Files.readAllLines(host.resolve("etc/group"));
+        List<String> group =
+                BaseAccounts.withDockerGroup(Files.readAllLines(host.resolve("etc/group")));
         Files.writeString(base.resolve("etc/passwd"), BaseAccounts.passwd(passwd));
         Files.writeString(base.resolve("etc/group"), BaseAccounts.group(group));
         for (String file : List.of("etc/shadow", "etc/gshadow")) {

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +35,13 @@ record Bases(Path folder) {
 
     /// Ensures that a machine's base exists and is complete. If not, it is created again from the same packages,
     /// provided their source still has them.
-    void require(String digest, BaseSource source, MachineRecord.Init init)
+    void require(String digest, Supplier<BaseSource> origin, MachineRecord.Init init)
             throws InterruptedException {
-        boolean whole = Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest));
-        if (!whole && !(source.exists() && ensure(source, init).equals(digest))) {
+        if (Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest))) {
+            return;
+        }
+        BaseSource source = origin.get();
+        if (!(source.exists() && ensure(source, init).equals(digest))) {
             throw new BeltException.OperationFailed(
                             LocalProblem.BASE_LOST,
                             "the base " + root(digest) + " is gone or damaged")
@@ -57,9 +61,9 @@ record Bases(Path folder) {
                                         "the list of packages in "
                                                 + source.system()
                                                 + " cannot be read"))
-                        .closure(BasePackages.of(init))
+                        .closure(BasePackages.of(init, source.engine()))
                         .values();
-        String digest = digest(init, packages, source.engineVersions());
+        String digest = digest(init, packages, source.addedVersions());
         if (Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest))) {
             return digest;
         }
@@ -67,8 +71,7 @@ record Bases(Path folder) {
         Path unfinished = folder.resolve(".new-" + RandomId.next());
         try {
             Files.createDirectories(unfinished);
-            copy(source.system(), unfinished, packages, init);
-            source.copyEngineTo(unfinished);
+            copy(source, unfinished, packages, init);
             check(unfinished);
             seal(digest).remove();
             Files.move(unfinished, root(digest));
@@ -114,11 +117,12 @@ record Bases(Path folder) {
     }
 
     private static void copy(
-            Path source,
+            BaseSource origin,
             Path base,
             Collection<DebianPackages.Installed> packages,
             MachineRecord.Init init)
             throws IOException, InterruptedException {
+        Path source = origin.system();
         var settings = new BaseSettings(source, base);
         settings.skeleton();
         var contents = new BaseContents(source, source.resolve("var/lib/dpkg"));
@@ -132,6 +136,9 @@ record Bases(Path folder) {
                 .withStdin(paths)
                 .within(TIMEOUT)
                 .output();
+        origin.copyAdditionsTo(
+                base,
+                packages.stream().map(DebianPackages.Installed::name).collect(Collectors.toSet()));
         settings.complete(packages, init);
         Command.of("ldconfig", "-r", base.toString()).output();
     }
@@ -157,11 +164,11 @@ record Bases(Path folder) {
     private static String digest(
             MachineRecord.Init init,
             Collection<DebianPackages.Installed> packages,
-            String engineVersions) {
+            String addedVersions) {
         String text =
                 packages.stream()
                         .map(DebianPackages.Installed::nameAndVersion)
-                        .collect(Collectors.joining("\n", RECIPE + "\n", engineVersions));
+                        .collect(Collectors.joining("\n", RECIPE + "\n", addedVersions));
         return init.name().toLowerCase(Locale.ROOT) + "-" + Sha256.ofText(text).substring(0, 16);
     }
 }

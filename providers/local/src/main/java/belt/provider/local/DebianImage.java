@@ -16,7 +16,8 @@ public enum DebianImage {
     /// A complete installation of Debian 13, for a host with another system.
     DEBIAN_13("debian-13", "debian.sh", "trixie"),
 
-    /// This host's system with a current Docker Engine, which uses the containerd image store.
+    /// This host's system with a current Docker Engine, which uses the containerd image store. Not every host
+    /// needs this download for the image: see {@link LocalImages}.
     CURRENT_ENGINE("current-engine", "current-engine.sh", "forky");
 
     private final String id;
@@ -75,7 +76,9 @@ public enum DebianImage {
                                 cache().toString(),
                                 suite));
         if (this == DEBIAN_13) {
-            words.addAll(BasePackages.of(MachineRecord.Init.SYSTEMD));
+            words.addAll(
+                    BasePackages.of(
+                            MachineRecord.Init.SYSTEMD, HostEngine.DISTRIBUTION.packages()));
         }
         return Command.of(words);
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The packages installed on this host, from dpkg's status file, read once; running `dpkg-query` for every package
@@ -51,9 +52,10 @@ final class DebianPackages {
         this.architecture = architecture;
     }
 
-    /// Whether the system with that root folder is Debian or a relative.
+    /// Whether the system with that root folder is Debian or a relative. Other distributions offer dpkg as a tool, with an
+    /// empty database.
     static boolean areIn(Path root) {
-        return Files.isRegularFile(root.resolve("var/lib/dpkg/status"));
+        return Files.isRegularFile(root.resolve("var/lib/dpkg/info/dpkg.list"));
     }
 
     /// Empty if this is not Debian.
@@ -82,6 +84,11 @@ final class DebianPackages {
 
     boolean has(String name) {
         return byName.containsKey(name) || byProvided.containsKey(name);
+    }
+
+    /// The installed packages with exactly these names, without packages that only provide them.
+    List<Installed> named(Collection<String> names) {
+        return names.stream().flatMap(name -> Stream.ofNullable(byName.get(name))).toList();
     }
 
     /// The named packages, the essential ones, and all their dependencies, sorted by name. Names that are not installed

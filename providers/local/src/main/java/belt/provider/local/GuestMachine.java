@@ -22,8 +22,7 @@ public final class GuestMachine {
     public static Path base(Path folder) throws InterruptedException {
         var bases = new Bases(folder);
         String digest =
-                bases.ensure(
-                        new BaseSource(LocalHost.usual().root(), null), MachineRecord.Init.SYSTEMD);
+                bases.ensure(BaseSource.of(LocalHost.usual().root()), MachineRecord.Init.SYSTEMD);
         bases.keepOnly(Set.of(digest));
         return bases.root(digest);
     }

@@ -37,16 +37,8 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
         return new Bases(shared.bases());
     }
 
-    /// What the machines of an image are made of.
-    BaseSource source(String image) {
-        return preflight()
-                .findDownload(image)
-                .map(download ->
-                        switch (download) {
-                            case DEBIAN_13 -> new BaseSource(download.cache(), null);
-                            case CURRENT_ENGINE -> new BaseSource(root, download.cache());
-                        })
-                .orElse(new BaseSource(root, null));
+    LocalImages images() {
+        return new LocalImages(new HostSystem(root));
     }
 
     Optional<Fabric> fabric() {
@@ -56,7 +48,7 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
     /// Ensures that a machine's prerequisites exist: its base, and the shared segment. Takes the host's lock.
     Fabric readyFor(MachineRecord record, ClusterFolder folder) throws InterruptedException {
         try (var _ = shared.lock()) {
-            bases().require(record.base(), source(record.image()), record.init());
+            bases().require(record.base(), () -> images().source(record.image()), record.init());
             shared.write(HostFolder.Entry.of(record, folder));
             return Fabric.ensure(shared.fabricFile(), !shared.entries().isEmpty());
         }

@@ -33,7 +33,7 @@ public enum LocalProblem implements ProblemCode {
             "Omit the image to use this host's packages, or specify debian-13 or current-engine"),
     IMAGE_FAILED(
             "local.image-failed",
-            "Check that this host can reach Debian's archive, then run the command again");
+            "Check that this host can reach its package repositories, then run the command again");
 
     private final String id;
     private final String fix;

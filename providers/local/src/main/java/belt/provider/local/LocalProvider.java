@@ -96,14 +96,7 @@ final class LocalProvider implements MachineProvider {
         List<Batch> batches =
                 fresh.isEmpty() ? List.of() : List.of(Batch.of(fresh, spec, Price.ZERO));
         List<String> notes =
-                host.preflight().findDownload(image).stream()
-                        .filter(download -> !fresh.isEmpty() && !download.isThere())
-                        .map(download ->
-                                image
-                                        + " is first installed from Debian's archive into "
-                                        + download.cache()
-                                        + ", which can take a few minutes")
-                        .toList();
+                fresh.isEmpty() ? List.of() : host.images().source(image).describeDownloads(image);
         return new CreatePlan(batches, existing, 1, notes);
     }
 
@@ -122,11 +115,8 @@ final class LocalProvider implements MachineProvider {
         Preflight.requireRights();
         String image = batch.spec().image();
         host.preflight().require(init, image);
-        var download = host.preflight().findDownload(image);
-        if (download.isPresent()) {
-            // takes minutes, so not under the host's lock
-            download.get().install(context.timeout());
-        }
+        // takes minutes, so not under the host's lock
+        host.images().source(image).download(context.timeout());
         String base = creation.register(context.around().clock().instant());
         return new Fanout(Math.min(MAX_PARALLEL, context.parallel()))
                 .run(

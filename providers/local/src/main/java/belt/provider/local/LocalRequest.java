@@ -42,7 +42,7 @@ record LocalRequest(
         }
         checkRegion(request.spec().region());
         request.regions().forEach(LocalRequest::checkRegion);
-        List<String> images = host.preflight().images();
+        List<String> images = host.images().names();
         String asked = request.spec().image();
         String image = asked.isEmpty() ? images.getFirst() : asked;
         if (!images.contains(image)) {

@@ -69,6 +69,11 @@ public final class LocalType implements ProviderType {
     }
 
     @Override
+    public List<String> hostPackagesFor(List<String> machinePackages) {
+        return host.images().toInstall(machinePackages);
+    }
+
+    @Override
     public MachineProvider open(ProviderContext context) {
         if (!isLinux()) {
             throw new BeltException.Refused(LocalProblem.NOT_HERE, "local machines need Linux")

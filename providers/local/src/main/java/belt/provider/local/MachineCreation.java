@@ -30,7 +30,10 @@ record MachineCreation(
             Fabric fabric =
                     Fabric.ensure(host.shared().fabricFile(), !host.shared().entries().isEmpty());
             String base =
-                    host.bases().ensure(host.source(wanted.batch().spec().image()), wanted.init());
+                    host.bases()
+                            .ensure(
+                                    host.images().source(wanted.batch().spec().image()),
+                                    wanted.init());
             host.removeUnusedBases(Set.of(base));
             var taken = new HashSet<String>();
             host.shared().entries().forEach(entry -> taken.add(entry.address()));

@@ -8,30 +8,22 @@ import belt.linux.CgroupLayout;
 import belt.linux.Command;
 import belt.linux.MountTable;
 import belt.provider.Missing;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The requirements of local machines on this host. Each is tested by use where possible, not assumed: an account named
 /// root may lack privileges, and a kernel may lack features that its version usually has.
 ///
 /// @param host the host's root folder
 record Preflight(Path host) {
-    /// The program that indicates a package on hosts without dpkg.
-    private static final Map<String, String> PROGRAMS =
-            Map.of(
-                    "openssh-server", "usr/sbin/sshd",
-                    "tini", "usr/bin/tini",
-                    "iproute2", "usr/sbin/ip",
-                    "nftables", "usr/sbin/nft",
-                    "iptables", "usr/sbin/iptables",
-                    "procps", "usr/bin/ps",
-                    "docker.io", "usr/sbin/dockerd");
+    /// The programs that run on a host without dpkg, each with its Debian package.
+    private static final List<Map.Entry<String, String>> PROGRAMS =
+            List.of(
+                    Map.entry("ip", "iproute2"),
+                    Map.entry("ssh-keygen", "openssh-client"),
+                    Map.entry("tar", "tar"));
 
     private static final Right[] RIGHTS = {Right.SYS_ADMIN, Right.NET_ADMIN, Right.MKNOD};
 
@@ -53,8 +45,7 @@ record Preflight(Path host) {
         }
         packages(missing);
         controlGroups(missing);
-        if (rights.isEmpty()
-                && missing.stream().noneMatch(m -> m.debianPackage().equals("iproute2"))) {
+        if (rights.isEmpty() && system().hasProgram("ip")) {
             kernel(missing);
         }
         return List.copyOf(missing);
@@ -63,16 +54,15 @@ record Preflight(Path host) {
     /// @throws BeltException.Refused if a requirement of machines with that first process and image is not met
     void require(MachineRecord.Init init, String image) throws InterruptedException {
         var missing = new ArrayList<>(check());
-        if (!isDownloaded(image)) {
+        if (!new LocalImages(system()).isDownloaded(image)) {
             if (init == MachineRecord.Init.SYSTEMD) {
-                packages(missing, BasePackages.SYSTEMD);
+                packages(missing, system().packages(), BasePackages.SYSTEMD);
             }
-        } else if (DebianPackages.areIn(host) && !hasDebootstrap()) {
+        } else if (system().usesDpkg() && !system().hasProgram("debootstrap")) {
             missing.add(
-                    new Missing(
+                    lacking(
                             "the package debootstrap",
                             "it installs the image " + image,
-                            "apt-get install -y --no-install-recommends debootstrap",
                             "debootstrap"));
         }
         if (!missing.isEmpty()) {
@@ -97,44 +87,63 @@ record Preflight(Path host) {
         }
     }
 
-    private boolean hasDebootstrap() {
-        return Files.exists(host.resolve("usr/sbin/debootstrap"));
+    private HostSystem system() {
+        return new HostSystem(host);
     }
 
     private void packages(List<Missing> missing) {
-        if (DebianPackages.areIn(host)) {
-            int before = missing.size();
-            packages(missing, BasePackages.REQUIRED);
-            // installed with the others, but never a reason to refuse
-            if (missing.size() > before) {
-                packages(missing, List.of("dnsmasq-base"));
-            }
-        } else if (!hasDebootstrap()) {
-            missing.add(
-                    new Missing(
-                            "the program debootstrap",
-                            "this host does not run Debian, so belt downloads Debian for the machines",
-                            "install debootstrap with this host's package manager",
-                            ""));
+        if (!system().usesDpkg()) {
+            programs(missing);
+            return;
+        }
+        DebianPackages installed = system().packages();
+        int before = missing.size();
+        packages(missing, installed, BasePackages.REQUIRED);
+        packages(missing, installed, HostEngine.toInstall(system(), installed));
+        // installed with the others, but never a reason to refuse
+        if (missing.size() > before) {
+            packages(missing, installed, List.of("dnsmasq-base", BasePackages.UPLINK));
         }
     }
 
-    private void packages(List<Missing> missing, List<String> wanted) {
-        var installed = DebianPackages.read(host.resolve("var/lib/dpkg"));
+    private void packages(List<Missing> missing, DebianPackages installed, List<String> wanted) {
         for (String name : wanted) {
-            boolean there =
-                    installed.isPresent()
-                            ? installed.get().has(name)
-                            : Files.exists(host.resolve(PROGRAMS.getOrDefault(name, name)));
-            if (!there) {
+            if (!installed.has(name)) {
                 missing.add(
-                        new Missing(
+                        lacking(
                                 "the package " + name,
                                 "machines are built from this host's packages",
-                                "apt-get install -y --no-install-recommends " + name,
                                 name));
             }
         }
+    }
+
+    private void programs(List<Missing> missing) {
+        if (!system().hasProgram("debootstrap")) {
+            missing.add(
+                    lacking(
+                            "the program debootstrap",
+                            "this host does not run Debian, so belt downloads Debian for the machines",
+                            "debootstrap"));
+        }
+        for (Map.Entry<String, String> each : PROGRAMS) {
+            if (!system().hasProgram(each.getKey())) {
+                missing.add(
+                        lacking(
+                                "the program " + each.getKey(),
+                                "belt uses it to create machines",
+                                each.getValue()));
+            }
+        }
+    }
+
+    /// belt installs packages only with apt. On other hosts, the user gets the command.
+    private Missing lacking(String what, String why, String debianPackage) {
+        return new Missing(
+                what,
+                why,
+                system().installCommand(debianPackage),
+                system().usesDpkg() ? debianPackage : "");
     }
 
     private static void controlGroups(List<Missing> missing) {
@@ -152,17 +161,12 @@ record Preflight(Path host) {
         }
     }
 
-    private static void kernel(List<Missing> missing) throws InterruptedException {
+    private void kernel(List<Missing> missing) throws InterruptedException {
         Command.Result result;
         try {
             result = Command.of("unshare", "--net", "--mount", "sh", "-c", TRIAL).run();
         } catch (BeltException e) {
-            missing.add(
-                    new Missing(
-                            "the program unshare",
-                            "machines are namespaces",
-                            "apt-get install -y util-linux",
-                            "util-linux"));
+            missing.add(lacking("the program unshare", "machines are namespaces", "util-linux"));
             return;
         }
         if (!result.succeeded() && result.out().isBlank()) {
@@ -177,47 +181,5 @@ record Preflight(Path host) {
                 "every machine uses it",
                 "use a kernel that has it, for example Debian's own",
                 "");
-    }
-
-    /// The images that machines can have here, the default first.
-    List<String> images() {
-        return DebianPackages.areIn(host)
-                ? Stream.of(image(), DebianImage.DEBIAN_13.id(), DebianImage.CURRENT_ENGINE.id())
-                        .distinct()
-                        .toList()
-                : List.of(DebianImage.DEBIAN_13.id());
-    }
-
-    /// What an image needs from Debian's archive, if anything.
-    Optional<DebianImage> findDownload(String image) {
-        if (isDownloaded(image)) {
-            return Optional.of(DebianImage.DEBIAN_13);
-        }
-        return Optional.of(DebianImage.CURRENT_ENGINE).filter(engine -> engine.id().equals(image));
-    }
-
-    /// Whether all of an image's packages come from Debian's archive instead of this host.
-    boolean isDownloaded(String image) {
-        return !DebianPackages.areIn(host)
-                || (image.equals(DebianImage.DEBIAN_13.id()) && !image.equals(image()));
-    }
-
-    /// The name of this host's system, for example `debian-12`.
-    String image() {
-        try {
-            String id = "linux";
-            String version = "";
-            for (String line : Files.readAllLines(host.resolve("etc/os-release"))) {
-                String value = line.substring(line.indexOf('=') + 1).replace("\"", "");
-                if (line.startsWith("ID=")) {
-                    id = value;
-                } else if (line.startsWith("VERSION_ID=")) {
-                    version = "-" + value;
-                }
-            }
-            return id + version;
-        } catch (IOException e) {
-            return "linux";
-        }
     }
 }

@@ -16,7 +16,7 @@ new=$folder.new
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$new"' EXIT
 rm -rf "$new"
-mkdir -p "$new/root/usr/bin" "$new/root/usr/sbin" "$new/root/usr/libexec/docker/cli-plugins" "$new/root/etc/docker" "$new/root/etc/containerd"
+mkdir -p "$new/root/usr/bin" "$new/root/usr/sbin" "$new/root/usr/libexec/docker/cli-plugins" "$new/root/etc/docker"
 mkdir -p "$work/lists/partial" "$work/cache" "$work/empty" "$work/packages"
 # apt downloads as an unprivileged user
 chmod 755 "$work"
@@ -54,8 +54,6 @@ for program in sbin/dockerd sbin/docker-proxy bin/docker bin/containerd bin/cont
     fi
 done
 echo '{"features": {"containerd-snapshotter": true}}' >"$new/root/etc/docker/daemon.json"
-# containerd's default directory is on the machine's overlay, which cannot hold the overlays of containers
-printf '%s\n' 'version = 2' 'root = "/var/lib/docker/containerd-root"' >"$new/root/etc/containerd/config.toml"
 find "$new" -exec sync {} +
 rm -rf "$folder"
 mv "$new" "$folder"

@@ -15,8 +15,7 @@ flock 9
 [ "$(cat "$root/.wanted" 2>/dev/null)" != "$wanted" ] || exit 0
 
 new=$root.new
-rm -f "$root/.wanted"
-rm -rf --one-file-system "$root" "$new"
+rm -rf --one-file-system "$root.old" "$new"
 mkdir -p "$new/etc/apt/apt.conf.d" "$new/etc/dpkg/dpkg.cfg.d"
 settings=$new/etc/apt/apt.conf.d/90host unsynced=$new/etc/dpkg/dpkg.cfg.d/unsynced
 echo force-unsafe-io >"$unsynced"
@@ -34,7 +33,13 @@ fi
 # What the installation mounts and starts ends with it.
 apart() { unshare --mount --pid --fork --kill-child "$@"; }
 
-apart debootstrap --variant=minbase "$suite" "$new" ${mirror:+"$mirror"}
+# Without dpkg, debootstrap cannot detect the architecture.
+case $(uname -m) in
+x86_64) arch=amd64 ;;
+aarch64) arch=arm64 ;;
+*) arch= ;;
+esac
+apart debootstrap ${arch:+"--arch=$arch"} --variant=minbase "$suite" "$new" ${mirror:+"$mirror"}
 printf '#!/bin/sh\nexit 101\n' >"$new/usr/sbin/policy-rc.d"
 chmod 755 "$new/usr/sbin/policy-rc.d"
 apart --mount-proc="$new/proc" chroot "$new" env -u TMPDIR LC_ALL=C DEBIAN_FRONTEND=noninteractive INITRD=No \
@@ -45,4 +50,6 @@ apart --mount-proc="$new/proc" chroot "$new" env -u TMPDIR LC_ALL=C DEBIAN_FRONT
 rm -rf "$new/usr/sbin/policy-rc.d" "$settings" "$unsynced" "$new"/var/lib/apt/lists/* "$new"/etc/ssh/ssh_host_*
 sync -f "$new"
 echo "$wanted" >"$new/.wanted"
+[ ! -e "$root" ] || mv "$root" "$root.old"
 mv "$new" "$root"
+rm -rf --one-file-system "$root.old"

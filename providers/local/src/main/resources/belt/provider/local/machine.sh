@@ -65,12 +65,12 @@ fi
 
 mkdir -p var/lib/docker
 mount --bind "$disks/docker" var/lib/docker
-hostname "$BELT_NAME"
 
 pivot_root . run/.host
 cd /
 umount -l run/.host
 rmdir run/.host
+hostname "$BELT_NAME" # not every host has this program
 # Shared, as systemd has it: binding a volume with its later mounts needs it.
 mount --make-rshared /
 

@@ -21,9 +21,7 @@ class BasePythonIT {
                                 Files.exists(Path.of("/var/lib/dpkg/info", name + ".list"))),
                 "packages are missing: apt-get install python3 tini docker.io openssh-server iptables");
         var bases = new Bases(folder);
-        Path root =
-                bases.root(
-                        bases.ensure(new BaseSource(Path.of("/"), null), MachineRecord.Init.TINI));
+        Path root = bases.root(bases.ensure(BaseSource.of(Path.of("/")), MachineRecord.Init.TINI));
 
         assertThat(
                         Command.of(
