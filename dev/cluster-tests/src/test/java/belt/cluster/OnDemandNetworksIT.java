@@ -301,7 +301,7 @@ class OnDemandNetworksIT {
 
     // ---- the cluster ----
 
-    /// Builds the released version, unless `-Dbelt.released.dir` names a build of it. Maven may have to fetch libraries.
+    /// Builds version 0.2.0, which lacks on-demand networks, unless `-Dbelt.released.dir` names a build of it. Maven may have to fetch libraries.
     private static Path released() throws IOException {
         String built = System.getProperty("belt.released.dir");
         if (built != null) {
@@ -309,7 +309,11 @@ class OnDemandNetworksIT {
         }
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         return Path.of(
-                new ProcessBuilder("nsenter", "--net=" + network, Operator.CLONE + "/dev/released")
+                new ProcessBuilder(
+                                "nsenter",
+                                "--net=" + network,
+                                Operator.CLONE + "/dev/released",
+                                "b595aec8")
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start()
                         .inputReader()

@@ -11,20 +11,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster that the released belt has made is upgraded while its service answers. Its worker has the current engine.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class UpgradeIT {
     /// The commit whose nodes users have.
-    private static final String LAST = "b595aec85d7bbbecf044d512391ac4d2da0a063f";
+    private static final String LAST = "a5a7c45bbf815ed1f0b671306b287fb9a88cb1a7";
 
-    /// `-Dbelt.released=d35f523` or `daee63d` starts from an earlier release. Those have no claimed volumes.
+    /// `-Dbelt.released=b595aec8`, `d35f523` or `daee63d` starts from an earlier release.
     private static final String RELEASED = System.getProperty("belt.released", LAST);
 
-    private static final boolean FROM_LAST = LAST.startsWith(RELEASED);
+    private static final String RELEASED_VERSION =
+            LAST.startsWith(RELEASED)
+                    ? "0.3.0"
+                    : RELEASED.startsWith("b595aec") ? "0.2.0" : "0.1.0";
+
+    /// Version 0.1.0 has no claimed volumes, routes or machine groups.
+    private static final boolean WITH_STATE = !RELEASED_VERSION.equals("0.1.0");
+
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String INTERRUPTED = "interrupted belt node drain";
     private static final String VERSION = "0.3.0";
@@ -61,7 +70,7 @@ class UpgradeIT {
                 services:
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
                 """
-                        .formatted(FROM_LAST ? "- {name: 'pool[1:2]', min: 0, max: 1}" : ""));
+                        .formatted(WITH_STATE ? "- {name: 'pool[1:2]', min: 0, max: 1}" : ""));
         // Maven may have to fetch libraries
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         String released =
@@ -75,15 +84,15 @@ class UpgradeIT {
                         .out()
                         .strip();
         var old = new Operator(Path.of(released), operator.folder());
-        if (FROM_LAST) {
+        if (WITH_STATE) {
             old.belt("cluster", "new", "--driver", "local", "demo").succeeds();
             old.belt("use", "demo").succeeds();
-            // the released belt does not know this image
+            // version 0.2.0 does not know this image
             operator.belt("create", "--bare", "--image", Images.currentEngine(), "1gb", "worker1")
                     .succeeds();
         }
         old.belt("up", "-y", "demo.yaml").succeeds();
-        if (FROM_LAST) {
+        if (WITH_STATE) {
             interruptAnOperation(old);
             prepareTheProxy(old);
             backUpAVolume(old);
@@ -265,9 +274,8 @@ class UpgradeIT {
         try (client) {
             operator.belt("manager", "upgrade", "-y").succeeds();
             String build = VERSION + commit();
-            assertThat(versions())
-                    .containsExactly(build, build, build, FROM_LAST ? "0.2.0" : "0.1.0");
-            if (FROM_LAST) {
+            assertThat(versions()).containsExactly(build, build, build, RELEASED_VERSION);
+            if (WITH_STATE) {
                 theStateIsIntactForBothVersions(released);
             }
             operator.belt("node", "upgrade", "-y").succeeds();
@@ -284,7 +292,7 @@ class UpgradeIT {
         assertThat(addresses()).isEqualTo(addresses);
         assertThat(onAllNodes(INGRESS_ROUTES)).isEmpty();
         assertThat(fromANeighbour()).isEqualTo("000");
-        if (FROM_LAST) {
+        if (WITH_STATE) {
             String spec = clusterSpec();
             String status = resources("group-status");
             theVolumeIsIntactAndRestorable();
