@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
+import belt.core.testkit.Needs;
 import belt.core.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,6 +70,7 @@ class DiscoveryIT {
 
     @Test
     void readsBothApisOfEtcd() throws Exception {
+        Needs.program("etcd", "etcd-server");
         int port = Ports.free();
         String clients = "http://127.0.0.1:" + port;
         String peers = "http://127.0.0.1:" + Ports.free();
@@ -111,6 +113,7 @@ class DiscoveryIT {
 
     @Test
     void readsZooKeeper() throws Exception {
+        Needs.file("/usr/share/java/zookeeper.jar", "libzookeeper-java");
         int port = Ports.free();
         String jars =
                 Stream.of(

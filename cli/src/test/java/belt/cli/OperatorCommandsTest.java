@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
 import belt.client.OperatorSummary;
+import belt.core.testkit.Needs;
 import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
@@ -301,6 +302,7 @@ class OperatorCommandsTest {
 
     @Test
     void anotherAdminsExecutableProviderIsNotOpenedUntilItIsAccepted() throws Exception {
+        Needs.program("python3", "python3");
         BeltRun ada = operator("ada", "admin");
         String programs = Path.of("../examples/provider-python").toAbsolutePath().toString();
         owner.env.put("PATH", programs + ":/usr/bin:/bin");

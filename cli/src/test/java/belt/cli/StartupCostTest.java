@@ -90,6 +90,8 @@ class StartupCostTest {
             builder.environment()
                     .putAll(
                             Map.of(
+                                    "LC_ALL",
+                                    "C.UTF-8",
                                     "HOME",
                                     directory.toString(),
                                     "BELT_API_PORT",

@@ -2,6 +2,7 @@ package belt.playbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.testkit.Needs;
 import belt.playbooks.connection.AnsibleFacts;
 import belt.playbooks.connection.DetailedFacts;
 import com.sun.net.httpserver.HttpServer;
@@ -123,6 +124,7 @@ class LocalModulesIT {
 
     @Test
     void getUrlReplacesWhatDiffers() throws Exception {
+        Needs.program("curl", "curl");
         String task = "- get_url: {url: '{{ url }}/file', dest: '{{ d }}/%s'%s}\n";
         assertThat(play(task.formatted("f", ", mode: '0600'"))).containsExactly("get_url: CHANGED");
         assertThat(folder.resolve("f")).hasContent("served");
@@ -147,6 +149,7 @@ class LocalModulesIT {
 
     @Test
     void uriJudgesTheAnswer() throws Exception {
+        Needs.program("curl", "curl");
         assertThat(
                         play(
                                 """
@@ -165,6 +168,7 @@ class LocalModulesIT {
 
     @Test
     void passwordsAreInNoProcessList() throws Exception {
+        Needs.program("curl", "curl");
         assertThat(
                         play(
                                 """

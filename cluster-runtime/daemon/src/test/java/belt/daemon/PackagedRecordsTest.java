@@ -43,7 +43,10 @@ class PackagedRecordsTest {
             in.transferTo(out);
         }
         Path target = Files.createDirectory(directory.resolve("target"));
+        // Command sets the POSIX locale, in which Java cannot open a non-ASCII path.
         Command.of(
+                        "env",
+                        "LC_ALL=C.UTF-8",
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
                         "../../dev/TrimJars.java",

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.data.DataFaults;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One short seed of `dev/data-faults`, with steps that are chosen to cover the most in two minutes.
+@Tag("slow")
 class DataFaultsIT {
     private static final String STEPS = "docker-deploy,move+power-loss,backup/backup,restore";
 

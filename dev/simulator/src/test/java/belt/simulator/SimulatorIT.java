@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The simulator works: a manager's process, nodes that really join, tasks that reach RUNNING. Performance is measured
 /// by the benchmark.
+@Tag("slow")
 final class SimulatorIT {
     @Test
     @Timeout(120)

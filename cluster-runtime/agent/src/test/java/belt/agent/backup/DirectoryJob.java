@@ -1,8 +1,8 @@
 package belt.agent.backup;
 
-import belt.agent.testing.Needs;
 import belt.core.Deadline;
 import belt.core.RandomId;
+import belt.core.testkit.Needs;
 import belt.model.VolumeIdentity;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;

@@ -3,7 +3,6 @@ package belt.agent.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.task.StartLimiter;
-import belt.agent.testing.Needs;
 import belt.agent.testing.PrivateEngine;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
@@ -13,6 +12,7 @@ import belt.api.NetworkMessage.NetworkDelivery;
 import belt.api.NetworkMessage.NetworkService;
 import belt.api.NetworkMessage.NetworkUpdate;
 import belt.api.NetworkMessage.ServiceKey;
+import belt.core.testkit.Needs;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Healthcheck;

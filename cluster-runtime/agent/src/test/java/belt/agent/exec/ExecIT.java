@@ -3,11 +3,11 @@ package belt.agent.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.testing.FakeFiles;
-import belt.agent.testing.Needs;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.core.RandomId;
+import belt.core.testkit.Needs;
 import belt.linux.CgroupLayout;
 import belt.linux.MountTable;
 import belt.linux.ProcessId;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskFiles;
-import belt.agent.testing.Needs;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.api.NetworkMessage.NetworkDelivery;
 import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.RandomId;
+import belt.core.testkit.Needs;
 import belt.linux.CgroupLayout;
 import belt.linux.Command;
 import belt.linux.MountTable;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.task.TaskWork;
 import belt.agent.testing.FakeFiles;
-import belt.agent.testing.Needs;
 import belt.agent.testing.Specs;
 import belt.core.BeltException;
+import belt.core.testkit.Needs;
 import belt.linux.MountTable;
 import belt.model.FileReference;
 import belt.model.TaskId;

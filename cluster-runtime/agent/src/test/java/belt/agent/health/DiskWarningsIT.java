@@ -2,7 +2,7 @@ package belt.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.agent.testing.Needs;
+import belt.core.testkit.Needs;
 import belt.linux.Command;
 import belt.model.health.NodeWarning;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.ingress.IngressForwarder;
 import belt.agent.testing.FakeTimer;
-import belt.agent.testing.Needs;
 import belt.api.Message;
 import belt.api.NetworkMessage.MeshPort;
 import belt.api.NetworkMessage.NetworkDelivery;
 import belt.api.NetworkMessage.ServiceKey;
 import belt.api.NetworkMessage.Subscribe;
+import belt.core.testkit.Needs;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Meta;

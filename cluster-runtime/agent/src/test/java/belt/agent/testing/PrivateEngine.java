@@ -2,6 +2,7 @@ package belt.agent.testing;
 
 import belt.core.Deadline;
 import belt.core.RandomId;
+import belt.core.testkit.Needs;
 import belt.engine.DockerEngine;
 import belt.linux.CgroupLayout;
 import belt.linux.Command;

@@ -192,11 +192,12 @@ class NetworkCliIT extends ClusterCli {
                 print([each.name for each in client.networks.list()])
                 """;
         assumeTrue(
-                Program.start(Map.of(), List.of("python3", "-c", "import docker"))
-                                .feed(new byte[0])
-                                .await()
-                                .exit()
-                        == 0,
+                Program.onPath("python3")
+                        && Program.start(Map.of(), List.of("python3", "-c", "import docker"))
+                                        .feed(new byte[0])
+                                        .await()
+                                        .exit()
+                                == 0,
                 "Docker's Python library is missing: apt-get install python3-docker");
         Program.Result result =
                 Program.start(Map.of("DOCKER_HOST", host()), List.of("python3", "-c", script))

@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
@@ -18,11 +19,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The docker client on this host, in whatever version, creates the same objects from a compose file as belt: networks,
 /// secrets, configs and services, member for member.
+@Tag("slow")
 class StackAsDockerIT {
     private static final Path FOLDER =
             Path.of("src/test/resources/compose").toAbsolutePath().normalize();
@@ -66,7 +69,7 @@ class StackAsDockerIT {
     @TestFactory
     Stream<DynamicTest> theSameObjects() throws IOException, InterruptedException {
         List<Client> clients = clients();
-        assertThat(clients).as("docker clients on the PATH").isNotEmpty();
+        assumeFalse(clients.isEmpty(), "the docker command is missing: apt-get install docker.io");
         var tests = new ArrayList<DynamicTest>();
         for (Client client : clients) {
             tests.add(test(client, "everything.yaml"));

@@ -1,4 +1,4 @@
-package belt.agent.testing;
+package belt.core.testkit;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -21,5 +21,11 @@ public final class Needs {
                 List.of("/usr/bin", "/usr/sbin", "/bin", "/sbin").stream()
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
         assumeTrue(found, "needs " + name + ": run apt-get install " + fromPackage);
+    }
+
+    public static void file(String path, String fromPackage) {
+        assumeTrue(
+                Files.exists(Path.of(path)),
+                "needs " + path + ": run apt-get install " + fromPackage);
     }
 }
