@@ -28,7 +28,8 @@ for word; do
     -Dbelt.quick=tests) quick=tests ;;
     -Dbelt.quick*) quick=program ;;
     -Dtest=* | -Dit.test=*) named=${word#*=} whole= ;;
-    -Dbelt.full | -pl) whole= ;;
+    -Dbelt.ci | -Dbelt.full | -pl) whole= ;;
+    dev/lint | spotless:check) set -- -Dbelt.ci "$@" ;; # a check that is named runs
     test | verify) tests=$word ;;
     esac
 done
@@ -37,6 +38,8 @@ lean='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC'
 export MAVEN_OPTS="${MAVEN_OPTS:-$lean}"
 [ -n "$tests" ] && [ "$quick" != program ] || exec "$mvn" "$@"
 
+# Under sudo, belt acts for the invoking user. Tests must not see that user's files and logins.
+unset SUDO_UID SUDO_GID SUDO_USER
 mkdir -p "$root/target"
 : >"$root/target/tests-began"
 code=0 report=0
@@ -59,6 +62,6 @@ if [ "$code" != 0 ]; then
     [ "$report" = 1 ] || echo "the build failed outside the tests: Maven's first [ERROR] says where"
     echo "the modules after the failure have not run, and are not counted here"
 fi
-[ "$tests$whole" != verify1 ] || echo "left out for their time: more clusters, fault schedules, outside clients, benches:  sudo dev/check --full"
+[ "$tests$whole" != verify1 ] || echo "to also run the linter and the slow tests:  sudo .ci/run"
 [ "$code" != 0 ] || code=$report
 exit "$code"

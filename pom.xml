@@ -61,10 +61,11 @@
     <!-- a test that hangs fails with its stack; tests of the full tier may take hours -->
     <belt.test.timeout>15m</belt.test.timeout>
 
-    <!-- the tests' tag "full" marks what verify leaves out -->
-    <excludedGroups>full</excludedGroups>
+    <!-- The profiles "ci" and "full" turn on what a plain verify omits. -->
+    <excludedGroups>slow,full</excludedGroups>
+    <belt.lint.skip>true</belt.lint.skip>
+    <spotless.check.skip>true</spotless.check.skip>
     <belt.coverage.agent/>
-    <belt.lint.skip>false</belt.lint.skip>
 
     <version.archunit>1.5.0</version.archunit>
     <version.assertj>3.27.6</version.assertj>
@@ -379,6 +380,18 @@
   </build>
 
   <profiles>
+    <!-- Adds the slow tests, the format check and the linter. Later profiles override this one. -->
+    <profile>
+      <id>ci</id>
+      <activation>
+        <property><name>belt.ci</name></property>
+      </activation>
+      <properties>
+        <excludedGroups>full</excludedGroups>
+        <belt.lint.skip>false</belt.lint.skip>
+        <spotless.check.skip>false</spotless.check.skip>
+      </properties>
+    </profile>
     <!-- none of the checks; with the value "tests" the tests are compiled and run -->
     <profile>
       <id>quick</id>

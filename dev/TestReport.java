@@ -17,6 +17,8 @@ import org.w3c.dom.NodeList;
 
 /// Sums up the tests of all modules that ran after a file was written: the slowest classes, what failed, what was skipped
 /// and why. `java TestReport.java ROOT FILE`; exits with 1 if a test failed, else with 3 if one was skipped, and with 4 if there was none.
+///
+/// Also writes `target/passed-tests.txt`, a Maven exclusion list of the classes in which every test ran and passed.
 final class TestReport {
     private static final int SLOWEST = 20;
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
@@ -25,6 +27,7 @@ final class TestReport {
     private final List<String> failed = new ArrayList<>();
     private final Set<String> repeats = new TreeSet<>();
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
+    private final Map<String, Boolean> passedByClass = new TreeMap<>();
     private int passed;
     private int skipped;
 
@@ -38,6 +41,7 @@ final class TestReport {
                 report.add(root.relativize(file), parser.parse(file.toFile()).getDocumentElement());
             }
         }
+        Files.write(root.resolve("target/passed-tests.txt"), report.exclusions());
         if (report.passed + report.failed.size() + report.skipped == 0) {
             System.exit(4);
         }
@@ -71,7 +75,10 @@ final class TestReport {
         for (int i = 0; i < tests.getLength(); i++) {
             var test = (Element) tests.item(i);
             var skip = (Element) test.getElementsByTagName("skipped").item(0);
-            if (test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength() > 0) {
+            int failures = test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength();
+            passedByClass.merge(
+                    suite.getAttribute("name").replaceFirst("\\$.*", ""), failures == 0 && skip == null, Boolean::logicalAnd);
+            if (failures > 0) {
                 failed.add(test.getAttribute("classname").replaceFirst(".*\\.", "") + "." + test.getAttribute("name"));
                 repeats.add(repeat(file, name.replaceFirst("\\$.*", "")));
             } else if (skip != null) {
@@ -81,6 +88,16 @@ final class TestReport {
                 passed++;
             }
         }
+    }
+
+    private List<String> exclusions() {
+        var lines = new ArrayList<>(List.of("**/*$*")); // Maven's default, which an exclusion list replaces
+        passedByClass.forEach((name, complete) -> {
+            if (complete) {
+                lines.add(name.replace('.', '/') + ".java");
+            }
+        });
+        return lines;
     }
 
     /// The command that runs one class.
