@@ -81,8 +81,13 @@ public final class Registry {
                                         host,
                                         tokenHost,
                                         certificates.authority()));
+        // As at Docker Hub, a missing repository looks like a private one.
+        Path repositories = directory.resolve(host).resolve("docker/registry/v2/repositories");
         return new Registry(
-                new TokenIssuer(certificates, host, isPublic),
+                new TokenIssuer(
+                        certificates,
+                        host,
+                        isPublic.and(name -> Files.exists(repositories.resolve(name)))),
                 Daemon.start(
                         NetNamespace.OWN,
                         port,
