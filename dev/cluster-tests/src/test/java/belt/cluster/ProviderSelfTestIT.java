@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.NetworkBed;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import belt.provider.hetzner.testkit.FakeHetzner;
 import java.io.IOException;
@@ -31,6 +32,7 @@ class ProviderSelfTestIT {
     @BeforeAll
     void startClouds(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
+        NetworkBed.PROGRAMS.forEach(Needs::assumeProgram);
         bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
         var environment = new HashMap<>(bed.environment());
         environment.put("XDG_STATE_HOME", folder.resolve("state").toString());

@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.NetworkBed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,7 @@ class PublishedProcessesIT {
     @Test
     void onTheNodesNetworkAndOnOneOfTheCluster(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
+        NetworkBed.PROGRAMS.forEach(Needs::assumeProgram);
         bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
         Operator operator = new Operator(Operator.CLONE, folder).with(bed.environment());
         operator.file("client.py", CLIENT);

@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.NetworkBed;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ class RefusedSitesIT {
     @BeforeAll
     void startClouds(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
+        NetworkBed.PROGRAMS.forEach(Needs::assumeProgram);
         bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
         operator = new Operator(Operator.CLONE, folder).with(bed.environment());
     }

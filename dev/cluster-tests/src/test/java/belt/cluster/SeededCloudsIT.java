@@ -2,6 +2,7 @@ package belt.cluster;
 
 import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.Condition;
+import belt.cluster.cloud.NetworkBed;
 import belt.provider.testkit.GeneratedCluster;
 import belt.provider.testkit.SimulatedOperator;
 import belt.provider.testkit.VendorAccount;
@@ -38,6 +39,7 @@ class SeededCloudsIT {
     void followingTheAdviceGivesAWorkingCluster(String provider, long seed, @TempDir Path folder)
             throws Exception {
         Needs.assumeMet();
+        NetworkBed.PROGRAMS.forEach(Needs::assumeProgram);
         CloudBed bed =
                 CloudBed.start(
                         Operator.CLONE,
