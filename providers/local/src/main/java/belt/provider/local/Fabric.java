@@ -22,15 +22,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The one shared segment of this host's local machines: a bridge in a network namespace of its own, so that neither
-/// the host's firewall nor a machine's engine affects it, and one uplink to the host. All clusters and clones share it.
+/// the host's firewall nor a machine's engine affects it, and one link to the host. All clusters and clones share it.
 /// Used under the host folder's lock.
 ///
 /// @param id six letters and digits; all names derive from it
 /// @param range the address range; `.0.1` is the host
 /// @param madeNetnsFolder whether `/run/netns` was created with it
 record Fabric(String id, Cidr range, boolean madeNetnsFolder) {
-    /// A Linux bridge has 1024 ports (`BR_MAX_PORTS`), one of which is the link to the host.
-    static final int MAX_MACHINES = 1022;
+    /// A Linux bridge has 1023 usable ports, two of which lead to the host and to the {@link Uplink}.
+    static final int MAX_MACHINES = 1021;
 
     static final String BRIDGE = "br0";
     private static final String KIND = "belt-local-fabric";
@@ -53,6 +53,16 @@ record Fabric(String id, Cidr range, boolean madeNetnsFolder) {
 
     String gateway() {
         return range.addressAt(1);
+    }
+
+    /// The address of the {@link Uplink}.
+    String router() {
+        return range.addressAt(254);
+    }
+
+    /// The subnet between the router and slirp4netns. It lies above all machines, and hides no network of the host.
+    String transit() {
+        return range.addressAt(255 << 8) + "/25";
     }
 
     /// The name of a machine's port on the bridge.

@@ -54,6 +54,10 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
         }
     }
 
+    Uplink uplink(Fabric fabric) {
+        return new Uplink(fabric, shared.folder().resolve("uplink"), cgroups.get());
+    }
+
     /// The exclusive lock of a machine.
     FileLock lockMachine(ClusterFolder folder, String name) throws InterruptedException {
         try {
@@ -73,9 +77,18 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
             if (entry.isGhost()
                     && MachineProcesses.group(cgroups.get(), entry.id()).processes().isEmpty()) {
                 removeFromKernel(entry.id());
-                shared.remove(entry.id());
+                forget(entry);
             }
         }
+    }
+
+    /// Removes what the host's folder holds about a machine. Under the host's lock.
+    void forget(HostFolder.Entry entry) throws InterruptedException {
+        Optional<Fabric> fabric = fabric();
+        if (fabric.isPresent()) {
+            uplink(fabric.get()).forget(entry.address());
+        }
+        shared.remove(entry.id());
     }
 
     /// The machine's state in the kernel.

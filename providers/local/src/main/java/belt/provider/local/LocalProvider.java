@@ -36,6 +36,7 @@ final class LocalProvider implements MachineProvider {
     private final MachineRecord.Init init;
     private final boolean sharesBundle;
     private final ImageLayer.Source layers;
+    private final Outbound outbound;
 
     LocalProvider(
             LocalType type,
@@ -50,6 +51,7 @@ final class LocalProvider implements MachineProvider {
         this.init = LocalRequest.init(options);
         this.sharesBundle = LocalRequest.sharesBundle(options);
         this.layers = layers;
+        this.outbound = new Outbound(host, options, context.around().environment());
     }
 
     @Override
@@ -111,7 +113,7 @@ final class LocalProvider implements MachineProvider {
                         batch,
                         LocalSize.parse(batch.spec().size()),
                         layers.find(batch.spec()));
-        var creation = new MachineCreation(host, wanted, onState, SshWait.of(context));
+        var creation = new MachineCreation(host, wanted, onState, SshWait.of(context), outbound);
         Preflight.requireRights();
         String image = batch.spec().image();
         host.preflight().require(init, image);
@@ -206,7 +208,7 @@ final class LocalProvider implements MachineProvider {
     }
 
     private MachinePower power() {
-        return new MachinePower(host, folder(), SshWait.of(context));
+        return new MachinePower(host, folder(), SshWait.of(context), outbound);
     }
 
     private List<Outcome<Machine>> forEach(Collection<Machine> machines, Work work)

@@ -52,7 +52,8 @@ public final class LocalType implements ProviderType {
                 ProviderOption.of("init", "init process of the machines: tini or systemd")
                         .usually("tini"),
                 ProviderOption.of("bundle", "how new machines get the node bundle: shared or ssh")
-                        .usually("shared"));
+                        .usually("shared"),
+                Outbound.OPTION);
     }
 
     @Override

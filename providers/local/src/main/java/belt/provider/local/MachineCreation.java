@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 /// @param wanted the request
 /// @param onState receives every change of state
 /// @param sshWait how long a start may take
+/// @param outbound connects machines to the host's networks
 record MachineCreation(
-        LocalHost host, LocalRequest wanted, Consumer<Machine> onState, SshWait sshWait) {
+        LocalHost host, LocalRequest wanted, Consumer<Machine> onState, SshWait sshWait, Outbound outbound) {
     /// Ensures that the segment and a base exist, and records the machines that are not recorded yet.
     ///
     /// @return the digest of their base
@@ -96,7 +97,7 @@ record MachineCreation(
         MachineRecord made = record.withDisk(base, hostKey).started(BootId.current());
         wanted.folder().write(made);
         Fabric fabric = host.readyFor(made, wanted.folder());
-        host.processes(made, wanted.folder()).start(fabric, host.bases());
+        host.processes(made, wanted.folder()).start(fabric, host.bases(), outbound);
         return made;
     }
 

@@ -19,6 +19,20 @@ import java.util.Set;
 record MachineDisk(Path folder) {
     private static final Set<String> UNFIT = Set.of("overlay", "nfs", "nfs4", "9p", "vfat", "cifs");
 
+    /// For a machine without outbound access. A resolver that refuses immediately is better than one that does not
+    /// answer: otherwise an engine spends 40 s on each look-up of an image's registry.
+    static final String NO_RESOLVER = "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n";
+
+    /// The host's settings, which machine.sh installs at each boot.
+    Path fromHost() {
+        return folder.resolve("from-host");
+    }
+
+    /// Exists while the machine's outbound access is switched off.
+    Path offlineMarker() {
+        return folder.resolve("offline");
+    }
+
     /// An optional read-only layer between the base and `upper`.
     Path imageLayer() {
         return folder.resolve("layer");
@@ -77,11 +91,7 @@ record MachineDisk(Path folder) {
                 etc.resolve("hosts"),
                 "127.0.0.1 localhost\n%s %s\n::1 localhost ip6-localhost ip6-loopback\n"
                         .formatted(record.address(), record.name()));
-        // No resolver can be reached from inside. One that refuses immediately is better than one
-        // that does not answer: otherwise an engine spends 40 s on each look-up of an image's
-        // registry.
-        Files.writeString(
-                etc.resolve("resolv.conf"), "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
+        Files.writeString(etc.resolve("resolv.conf"), NO_RESOLVER);
         byte[] id = new byte[16];
         new SecureRandom().nextBytes(id);
         Files.writeString(etc.resolve("machine-id"), HexFormat.of().formatHex(id) + "\n");

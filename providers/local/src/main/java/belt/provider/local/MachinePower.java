@@ -12,7 +12,8 @@ import belt.provider.MachineState;
 /// @param host this host
 /// @param folder the cluster's folder
 /// @param sshWait how long a start may take
-record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
+/// @param outbound connects machines to the host's networks
+record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait, Outbound outbound) {
     Machine start(Machine machine) throws InterruptedException {
         try (FileLock _ = host.lockMachine(folder, machine.name())) {
             MachineRecord record = require(machine);
@@ -21,8 +22,10 @@ record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
                 host.preflight().require(record.init(), record.image());
                 Fabric fabric = host.readyFor(record, folder);
                 folder.write(record.started(BootId.current()));
-                processes.start(fabric, host.bases());
+                processes.start(fabric, host.bases(), outbound);
                 processes.awaitSsh(sshWait);
+            } else {
+                outbound.connect(record, processes.disk(), host.readyFor(record, folder));
             }
             return record.toMachine(MachineState.ACTIVE, null);
         }

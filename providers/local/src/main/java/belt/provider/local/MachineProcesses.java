@@ -62,8 +62,9 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     }
 
     /// Starts it, after removing the remains of an earlier start.
-    void start(Fabric fabric, Bases bases) throws InterruptedException {
+    void start(Fabric fabric, Bases bases, Outbound outbound) throws InterruptedException {
         removeFromKernel(record.id(), cgroups, Optional.of(fabric));
+        String gateway = outbound.prepare(record, disk, fabric);
         run(
                 launch(bases.root(record.base()))
                         .withEnvironment("BELT_GIVEN_NETWORK", "")
@@ -73,7 +74,7 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
                         .withEnvironment("BELT_MAC", Fabric.mac(record.address()))
                         .withEnvironment("BELT_ADDRESS", record.address())
                         .withEnvironment("BELT_PREFIX", Integer.toString(fabric.range().prefix()))
-                        .withEnvironment("BELT_GATEWAY", fabric.gateway()));
+                        .withEnvironment("BELT_GATEWAY", gateway));
     }
 
     /// Starts it in a network namespace that has its links already.

@@ -31,7 +31,8 @@ record MachineRemoval(LocalHost host) {
         }
         if (host.shared().find(machine.id()).isPresent()) {
             try (FileLock _ = host.shared().lock()) {
-                host.shared().remove(machine.id());
+                Optional<HostFolder.Entry> entry = host.shared().find(machine.id());
+if (entry.isPresent()) { host.forget(entry.get()); }
             }
         }
         return machine;
@@ -72,6 +73,7 @@ record MachineRemoval(LocalHost host) {
         Optional<Fabric> fabric = host.fabric();
         boolean noMachines = host.shared().entries().isEmpty();
         if (noMachines && fabric.isPresent()) {
+            host.uplink(fabric.get()).remove();
             fabric.get().remove(host.shared().fabricFile());
         }
         if (noMachines && host.bases().isEmpty()) {

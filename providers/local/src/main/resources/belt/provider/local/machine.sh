@@ -65,6 +65,7 @@ fi
 
 mkdir -p var/lib/docker
 mount --bind "$disks/docker" var/lib/docker
+[ ! -d "$disks/from-host" ] || cp -R "$disks/from-host" run/
 
 pivot_root . run/.host
 cd /
@@ -73,6 +74,26 @@ rmdir run/.host
 hostname "$BELT_NAME" # not every host has this program
 # Shared, as systemd has it: binding a volume with its later mounts needs it.
 mount --make-rshared /
+
+# Only now, because a symbolic link in the machine could have led to a file of the host.
+install_host_settings() {
+    if [ "$(cat /etc/resolv.conf)" = "$(printf 'nameserver 127.0.0.1\noptions timeout:1 attempts:1')" ] ||
+        grep -q '^# Written by belt' /etc/resolv.conf; then
+        cat resolv.conf >/etc/resolv.conf
+    fi
+    # update-ca-certificates copies the marked block into the bundle too.
+    own=/usr/local/share/ca-certificates/belt-host.crt bundle=/etc/ssl/certs/ca-certificates.crt
+    mkdir -p "${own%/*}" "${bundle%/*}"
+    { echo '# begin belt host' && cat authorities.crt && echo '# end belt host'; } >"$own"
+    [ ! -f "$bundle" ] || sed -i '/^# begin belt host$/,/^# end belt host$/d' "$bundle"
+    cat "$own" >>"$bundle"
+    rm -f /etc/docker/certs.d/*/belt-host.crt
+    [ ! -d certs.d ] || { mkdir -p /etc/docker && cp -R certs.d /etc/docker/; }
+}
+if [ -d /run/from-host ]; then
+    (cd /run/from-host && install_host_settings) || echo "cannot install the host's resolver and certificates"
+    rm -r /run/from-host
+fi
 
 init=$BELT_INIT
 environment='PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=linux container=belt'

@@ -13,6 +13,7 @@ import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.Missing;
 import belt.provider.ProviderContext;
+import belt.provider.ProviderOptions;
 import belt.provider.Selection;
 import belt.provider.Surroundings;
 import belt.provider.Waiting;
@@ -64,6 +65,10 @@ record TestHost(Path folder) {
                 () -> CgroupLayout.detect(MountTable.own()));
     }
 
+    Outbound offline() {
+        return new Outbound(host(), ProviderOptions.read(type(), context("demo", folder)), Map.of());
+    }
+
     LocalType type() {
         return new LocalType(host());
     }
@@ -77,8 +82,9 @@ record TestHost(Path folder) {
         return type().open(context(cluster, stateDir).withOptions(options));
     }
 
+    /// Without outbound access, because these tests run in the host's own network.
     static ProviderContext context(String cluster, Path stateDir) {
-        var around = new Surroundings(InstantSource.system(), Waiting.real(), Map.of(), stateDir);
+        var around = new Surroundings(InstantSource.system(), Waiting.real(), Map.of("BELT_LOCAL_OUTBOUND", "false"), stateDir);
         return ProviderContext.of(cluster, stateDir, around);
     }
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The proxy that the operator's environment names, with the usual rules: `HTTPS_PROXY` or `HTTP_PROXY` by the scheme
@@ -30,26 +31,31 @@ public record ProxyChoice(String host, int port, String user, Secret password) {
     /// @throws BeltException.InvalidInput for a variable that is not an http URL, naming the variable and not its
     ///     value, which may hold a password
     public static Optional<ProxyChoice> of(Surroundings around, URI target) {
+        return of(around::variable, target);
+    }
+
+    /// The same for variables from another source.
+    public static Optional<ProxyChoice> of(Function<String, Optional<String>> variables, URI target) {
         String scheme = target.getScheme().toLowerCase(Locale.ROOT);
         Optional<String> name =
-                either(around, scheme + "_proxy")
-                        .or(() -> either(around, "all_proxy"))
-                        .filter(_ -> !isDirect(around, target));
-        return name.map(each -> read(each, around.variable(each).orElseThrow()));
+                either(variables, scheme + "_proxy")
+                        .or(() -> either(variables, "all_proxy"))
+                        .filter(_ -> !isDirect(variables, target));
+        return name.map(each -> parse(each, variables.apply(each).orElseThrow()));
     }
 
     /// The variable that is set, the lower-case one first.
-    private static Optional<String> either(Surroundings around, String name) {
+    private static Optional<String> either(Function<String, Optional<String>> variables, String name) {
         return List.of(name, name.toUpperCase(Locale.ROOT)).stream()
-                .filter(each -> around.variable(each).isPresent())
+                .filter(each -> variables.apply(each).isPresent())
                 .findFirst();
     }
 
-    private static boolean isDirect(Surroundings around, URI target) {
+    private static boolean isDirect(Function<String, Optional<String>> variables, URI target) {
         String host = plain(target.getHost());
         int usual = target.getScheme().equalsIgnoreCase("https") ? 443 : 80;
         int port = target.getPort() < 0 ? usual : target.getPort();
-        return either(around, "no_proxy").flatMap(around::variable).stream()
+        return either(variables, "no_proxy").flatMap(variables).stream()
                 .flatMap(list -> Arrays.stream(list.split("[,\\s]+")))
                 .filter(Predicate.not(String::isEmpty))
                 .anyMatch(entry -> isMeant(entry, host, port));
@@ -72,7 +78,8 @@ public record ProxyChoice(String host, int port, String user, Secret password) {
         return host.toLowerCase(Locale.ROOT).replaceAll("^\\[|]$", "");
     }
 
-    private static ProxyChoice read(String name, String value) {
+    /// Parses the value of the named variable.
+    public static ProxyChoice parse(String name, String value) {
         try {
             var uri = new URI(value.contains("://") ? value : "http://" + value);
             if (uri.getHost() != null && "http".equalsIgnoreCase(uri.getScheme())) {

@@ -1,0 +1,95 @@
+package belt.provider.local;
+
+import belt.core.BeltException;
+import belt.provider.ProviderOption;
+import belt.provider.ProviderOptions;
+import belt.provider.local.relay.HostProxy;
+import belt.provider.local.relay.HostResolver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Gives a machine that is about to boot what it needs to reach what its host reaches: the {@link Uplink}, a resolver
+/// and the host's certificate authorities.
+final class Outbound {
+    static final ProviderOption OPTION =
+            ProviderOption.of("outbound", "whether machines can reach what this host reaches: true or false")
+                    .env("BELT_LOCAL_OUTBOUND");
+
+    private final LocalHost host;
+    private final Map<String, String> environment;
+
+    /// Empty if the option is not set: a new machine is then connected, and an existing one keeps its setting.
+    private final Optional<Boolean> requested;
+
+    Outbound(LocalHost host, ProviderOptions options, Map<String, String> environment) {
+        this.host = host;
+        this.environment = environment;
+        this.requested = options.find(OPTION.key()).map(_ -> options.has(OPTION.key()));
+    }
+
+    /// What will not work for new machines.
+    ///
+    /// @param downloaded whether their image brings its own programs
+    List<String> notes(boolean downloaded) {
+        var notes = new ArrayList<String>();
+        if (requested.orElse(true)) {
+            if (!downloaded && !Uplink.isInstalled(host.root())) {
+                notes.add("local machines need the package slirp4netns for outbound access");
+            }
+            for (String name : HostProxy.unsupported(environment)) {
+                notes.add("local machines ignore " + name + ", because it is not an http:// URL");
+            }
+        }
+        return notes;
+    }
+
+    /// Writes the files that machine.sh installs. Takes the host's lock.
+    ///
+    /// @return the machine's default gateway
+    String prepare(MachineRecord record, MachineDisk disk, Fabric fabric) throws InterruptedException {
+        try {
+            if (requested.equals(Optional.of(false))) {
+                Files.writeString(disk.offlineMarker(), "");
+            } else if (requested.isPresent()) {
+                Files.deleteIfExists(disk.offlineMarker());
+            }
+            boolean connected = connect(record, disk, fabric);
+            Tree.remove(disk.fromHost());
+            Path files = Files.createDirectory(disk.fromHost());
+            Files.writeString(files.resolve("resolv.conf"), connected ? resolver(fabric) : MachineDisk.NO_RESOLVER);
+            new HostAuthorities(host.root()).copyTo(files, environment.getOrDefault("SSL_CERT_FILE", ""));
+            return connected ? fabric.router() : fabric.gateway();
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(LocalProblem.FILE_SYSTEM,
+                            record.name() + ": cannot write its network settings to " + disk.folder(), e)
+                    .withDetail(e.toString());
+        }
+    }
+
+    /// Also for a running machine: applies the current proxy variables, and restarts a failed uplink.
+    ///
+    /// @return whether the machine has outbound access
+    boolean connect(MachineRecord record, MachineDisk disk, Fabric fabric) throws InterruptedException {
+        Path base = host.bases().root(record.base());
+        if (!requested.orElse(true) || Files.exists(disk.offlineMarker()) || !Uplink.isInstalled(host.root(), base)) {
+            return false;
+        }
+        try (var _ = host.shared().lock()) {
+            host.uplink(fabric).connect(record.address(), HostProxy.of(environment), base);
+        }
+        return true;
+    }
+
+    private String resolver(Fabric fabric) {
+        List<String> domains = new HostResolver(host.root()).searchDomains();
+        return "# Written by belt at each boot. Remove this line to keep your changes.\nnameserver "
+                + fabric.router()
+                + (domains.isEmpty() ? "" : "\nsearch " + String.join(" ", domains))
+                + "\n";
+    }
+}
