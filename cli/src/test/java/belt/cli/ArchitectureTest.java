@@ -60,7 +60,11 @@ class ArchitectureTest extends ArchitectureContract {
                                     "org.snakeyaml..")),
                     Map.entry(
                             "belt.provider.local..",
-                            List.of("belt.provider", "belt.provider.net..", "belt.linux..", "belt.net..")),
+                            List.of(
+                                    "belt.provider",
+                                    "belt.provider.net..",
+                                    "belt.linux..",
+                                    "belt.net..")),
                     Map.entry(
                             "belt.provider.generic..",
                             List.of("belt.provider", "belt.provider.sshconfig..")),

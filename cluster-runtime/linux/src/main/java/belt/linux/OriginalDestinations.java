@@ -31,15 +31,23 @@ public final class OriginalDestinations {
 
     /// Empty if the kernel no longer tracks the accepted connection.
     public synchronized Optional<InetSocketAddress> find(Socket accepted) {
-        byte[] addresses = Netlink.attribute(ADDRESSES | NESTED,
-                Netlink.attribute(SOURCE, accepted.getLocalAddress().getAddress()),
-                Netlink.attribute(DESTINATION, accepted.getInetAddress().getAddress()));
-        byte[] ports = Netlink.attribute(PROTOCOL | NESTED,
-                Netlink.attribute(PROTOCOL_NUMBER, new byte[] {TCP}),
-                Netlink.attribute(SOURCE_PORT, port(accepted.getLocalPort())),
-                Netlink.attribute(DESTINATION_PORT, port(accepted.getPort())));
+        byte[] addresses =
+                Netlink.attribute(
+                        ADDRESSES | NESTED,
+                        Netlink.attribute(SOURCE, accepted.getLocalAddress().getAddress()),
+                        Netlink.attribute(DESTINATION, accepted.getInetAddress().getAddress()));
+        byte[] ports =
+                Netlink.attribute(
+                        PROTOCOL | NESTED,
+                        Netlink.attribute(PROTOCOL_NUMBER, new byte[] {TCP}),
+                        Netlink.attribute(SOURCE_PORT, port(accepted.getLocalPort())),
+                        Netlink.attribute(DESTINATION_PORT, port(accepted.getPort())));
         var found = new ArrayList<InetSocketAddress>();
-        kernel.ask(GET, Netlink.ACKNOWLEDGE, IPV4, Netlink.attribute(REPLY | NESTED, addresses, ports),
+        kernel.ask(
+                GET,
+                Netlink.ACKNOWLEDGE,
+                IPV4,
+                Netlink.attribute(REPLY | NESTED, addresses, ports),
                 flow -> found.add(destination(child(flow, ORIGINAL))));
         return found.stream().findFirst();
     }
@@ -47,7 +55,8 @@ public final class OriginalDestinations {
     private static InetSocketAddress destination(ByteBuffer tuple) {
         ByteBuffer address = child(child(tuple, ADDRESSES), DESTINATION);
         ByteBuffer port = child(child(tuple, PROTOCOL), DESTINATION_PORT);
-        return new InetSocketAddress(InetAddress.ofLiteral(Sockets.ipv4(address, 0)),
+        return new InetSocketAddress(
+                InetAddress.ofLiteral(Sockets.ipv4(address, 0)),
                 Short.toUnsignedInt(port.order(ByteOrder.BIG_ENDIAN).getShort(0)));
     }
 

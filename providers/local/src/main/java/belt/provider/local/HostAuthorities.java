@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 /// @param root the host's root directory
 record HostAuthorities(Path root) {
     /// Of Debian and Arch, Fedora, openSUSE, and Alpine.
-    private static final List<String> BUNDLES = List.of(
-            "etc/ssl/certs/ca-certificates.crt",
-            "etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
-            "etc/ssl/ca-bundle.pem",
-            "etc/ssl/cert.pem");
+    private static final List<String> BUNDLES =
+            List.of(
+                    "etc/ssl/certs/ca-certificates.crt",
+                    "etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+                    "etc/ssl/ca-bundle.pem",
+                    "etc/ssl/cert.pem");
 
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
@@ -27,12 +28,23 @@ record HostAuthorities(Path root) {
     ///
     /// @param extraBundle the path of a further bundle; empty for none
     void copyTo(Path folder, String extraBundle) throws IOException {
-        Files.writeString(folder.resolve("authorities.crt"),
-                certificates(Stream.concat(BUNDLES.stream().map(root::resolve), Stream.of(Path.of(extraBundle))).toList()));
+        Files.writeString(
+                folder.resolve("authorities.crt"),
+                certificates(
+                        Stream.concat(
+                                        BUNDLES.stream().map(root::resolve),
+                                        Stream.of(Path.of(extraBundle)))
+                                .toList()));
         for (Path registry : list(root.resolve("etc/docker/certs.d"))) {
-            String text = certificates(list(registry).stream().filter(file -> file.toString().endsWith(".crt")).toList());
+            String text =
+                    certificates(
+                            list(registry).stream()
+                                    .filter(file -> file.toString().endsWith(".crt"))
+                                    .toList());
             if (!text.isEmpty()) {
-                Path copy = Files.createDirectories(folder.resolve("certs.d/" + registry.getFileName()));
+                Path copy =
+                        Files.createDirectories(
+                                folder.resolve("certs.d/" + registry.getFileName()));
                 Files.writeString(copy.resolve("belt-host.crt"), text);
             }
         }
@@ -51,7 +63,9 @@ record HostAuthorities(Path root) {
         var found = new LinkedHashSet<String>();
         for (Path file : files) {
             if (Files.isRegularFile(file)) {
-                CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
+                CERTIFICATE
+                        .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                        .results()
                         .forEach(each -> found.add(each.group() + "\n"));
             }
         }

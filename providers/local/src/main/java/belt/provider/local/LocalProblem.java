@@ -20,7 +20,9 @@ public enum LocalProblem implements ProblemCode {
             "local.range-taken",
             "Remove the overlapping route, or remove all local machines and create them again"),
     RANGE_FULL("local.range-full", "Remove machines that are no longer needed"),
-    OUTBOUND("local.outbound-failed", "Fix the reported cause, or set BELT_LOCAL_OUTBOUND=false to run without outbound access"),
+    OUTBOUND(
+            "local.outbound-failed",
+            "Fix the reported cause, or set BELT_LOCAL_OUTBOUND=false to run without outbound access"),
     BASE_FAILED("local.base-failed", "Check the free disk space and the listed packages"),
     BASE_LOST(
             "local.base-lost",

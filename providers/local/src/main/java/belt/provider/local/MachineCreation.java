@@ -21,7 +21,11 @@ import java.util.function.Consumer;
 /// @param sshWait how long a start may take
 /// @param outbound connects machines to the host's networks
 record MachineCreation(
-        LocalHost host, LocalRequest wanted, Consumer<Machine> onState, SshWait sshWait, Outbound outbound) {
+        LocalHost host,
+        LocalRequest wanted,
+        Consumer<Machine> onState,
+        SshWait sshWait,
+        Outbound outbound) {
     /// Ensures that the segment and a base exist, and records the machines that are not recorded yet.
     ///
     /// @return the digest of their base

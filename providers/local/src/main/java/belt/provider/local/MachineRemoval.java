@@ -32,7 +32,9 @@ record MachineRemoval(LocalHost host) {
         if (host.shared().find(machine.id()).isPresent()) {
             try (FileLock _ = host.shared().lock()) {
                 Optional<HostFolder.Entry> entry = host.shared().find(machine.id());
-if (entry.isPresent()) { host.forget(entry.get()); }
+                if (entry.isPresent()) {
+                    host.forget(entry.get());
+                }
             }
         }
         return machine;

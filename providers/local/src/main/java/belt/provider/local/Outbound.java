@@ -17,7 +17,9 @@ import java.util.Optional;
 /// and the host's certificate authorities.
 final class Outbound {
     static final ProviderOption OPTION =
-            ProviderOption.of("outbound", "whether machines can reach what this host reaches: true or false")
+            ProviderOption.of(
+                            "outbound",
+                            "whether machines can reach what this host reaches: true or false")
                     .env("BELT_LOCAL_OUTBOUND");
 
     private final LocalHost host;
@@ -51,7 +53,8 @@ final class Outbound {
     /// Writes the files that machine.sh installs. Takes the host's lock.
     ///
     /// @return the machine's default gateway
-    String prepare(MachineRecord record, MachineDisk disk, Fabric fabric) throws InterruptedException {
+    String prepare(MachineRecord record, MachineDisk disk, Fabric fabric)
+            throws InterruptedException {
         try {
             if (requested.equals(Optional.of(false))) {
                 Files.writeString(disk.offlineMarker(), "");
@@ -61,12 +64,19 @@ final class Outbound {
             boolean connected = connect(record, disk, fabric);
             Tree.remove(disk.fromHost());
             Path files = Files.createDirectory(disk.fromHost());
-            Files.writeString(files.resolve("resolv.conf"), connected ? resolver(fabric) : MachineDisk.NO_RESOLVER);
-            new HostAuthorities(host.root()).copyTo(files, environment.getOrDefault("SSL_CERT_FILE", ""));
+            Files.writeString(
+                    files.resolve("resolv.conf"),
+                    connected ? resolver(fabric) : MachineDisk.NO_RESOLVER);
+            new HostAuthorities(host.root())
+                    .copyTo(files, environment.getOrDefault("SSL_CERT_FILE", ""));
             return connected ? fabric.router() : fabric.gateway();
         } catch (IOException e) {
-            throw new BeltException.OperationFailed(LocalProblem.FILE_SYSTEM,
-                            record.name() + ": cannot write its network settings to " + disk.folder(), e)
+            throw new BeltException.OperationFailed(
+                            LocalProblem.FILE_SYSTEM,
+                            record.name()
+                                    + ": cannot write its network settings to "
+                                    + disk.folder(),
+                            e)
                     .withDetail(e.toString());
         }
     }
@@ -74,9 +84,12 @@ final class Outbound {
     /// Also for a running machine: applies the current proxy variables, and restarts a failed uplink.
     ///
     /// @return whether the machine has outbound access
-    boolean connect(MachineRecord record, MachineDisk disk, Fabric fabric) throws InterruptedException {
+    boolean connect(MachineRecord record, MachineDisk disk, Fabric fabric)
+            throws InterruptedException {
         Path base = host.bases().root(record.base());
-        if (!requested.orElse(true) || Files.exists(disk.offlineMarker()) || !Uplink.isInstalled(host.root(), base)) {
+        if (!requested.orElse(true)
+                || Files.exists(disk.offlineMarker())
+                || !Uplink.isInstalled(host.root(), base)) {
             return false;
         }
         try (var _ = host.shared().lock()) {

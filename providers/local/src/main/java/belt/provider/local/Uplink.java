@@ -32,18 +32,21 @@ import java.util.stream.Stream;
 /// @param folder the working directory of the daemons
 /// @param cgroups the layout of the host's control groups
 record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
-    private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private static final String PATH =
+            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final String PORT = "out0";
     private static final List<String> DAEMONS = List.of("slirp", "relay");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /// Whether the required programs are below any of these root directories.
     static boolean isInstalled(Path... roots) {
-        return Stream.of("slirp4netns", "nft").allMatch(program -> Stream.of(roots).anyMatch(root -> has(root, program)));
+        return Stream.of("slirp4netns", "nft")
+                .allMatch(program -> Stream.of(roots).anyMatch(root -> has(root, program)));
     }
 
     private static boolean has(Path root, String program) {
-        return Stream.of(PATH.split(":")).anyMatch(each -> Files.isExecutable(Path.of(root.toString(), each, program)));
+        return Stream.of(PATH.split(":"))
+                .anyMatch(each -> Files.isExecutable(Path.of(root.toString(), each, program)));
     }
 
     /// Records a machine's proxy, and starts the uplink unless it is running.
@@ -52,13 +55,16 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
     void connect(String address, Optional<HostProxy> proxy, Path base) throws InterruptedException {
         try {
             Files.createDirectories(folder.resolve(Relay.PROXIES));
-            Files.writeString(folder.resolve("uplink.sh"), ShellScript.load(Uplink.class, "uplink.sh").text());
+            Files.writeString(
+                    folder.resolve("uplink.sh"),
+                    ShellScript.load(Uplink.class, "uplink.sh").text());
             if (proxy.isPresent()) {
                 proxy.get().write(proxyFile(address));
             } else {
                 Files.deleteIfExists(proxyFile(address));
             }
-            boolean running = DAEMONS.stream().allMatch(daemon -> isReady(daemon) && isAlive(daemon));
+            boolean running =
+                    DAEMONS.stream().allMatch(daemon -> isReady(daemon) && isAlive(daemon));
             if (!running || !script("proxies", base).run().succeeded()) {
                 stop();
                 start(base);
@@ -90,14 +96,19 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
         run(script("router", base));
         run(script("proxies", base));
         run(daemon("slirp", base));
-        run(daemon("relay", base)
-                .withEnvironment("BELT_JAVA", System.getProperty("java.home") + "/bin/java")
-                .withEnvironment("BELT_CLASS_PATH", copyClasses())
-                .withEnvironment("BELT_MAIN", Relay.class.getName()));
+        run(
+                daemon("relay", base)
+                        .withEnvironment("BELT_JAVA", System.getProperty("java.home") + "/bin/java")
+                        .withEnvironment("BELT_CLASS_PATH", copyClasses())
+                        .withEnvironment("BELT_MAIN", Relay.class.getName()));
         for (String daemon : DAEMONS) {
-            Deadline.in(TIMEOUT).await(Duration.ofMillis(10), () -> isReady(daemon) || !isAlive(daemon));
+            Deadline.in(TIMEOUT)
+                    .await(Duration.ofMillis(10), () -> isReady(daemon) || !isAlive(daemon));
             if (!isReady(daemon) || !isAlive(daemon)) {
-                throw failure(daemon + " did not start: " + Files.readString(log, StandardCharsets.ISO_8859_1));
+                throw failure(
+                        daemon
+                                + " did not start: "
+                                + Files.readString(log, StandardCharsets.ISO_8859_1));
             }
         }
     }
@@ -121,11 +132,17 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
     private String copyClasses() throws IOException, InterruptedException {
         Tree.remove(folder.resolve("lib"));
         Files.createDirectory(folder.resolve("lib"));
-        List<Path> sources = Stream.of(Relay.class, ProviderType.class, Command.class, Cidr.class, BeltException.class)
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                .map(url -> Path.of(URI.create(url.toString())))
-                .distinct()
-                .toList();
+        List<Path> sources =
+                Stream.of(
+                                Relay.class,
+                                ProviderType.class,
+                                Command.class,
+                                Cidr.class,
+                                BeltException.class)
+                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                        .map(url -> Path.of(URI.create(url.toString())))
+                        .distinct()
+                        .toList();
         var path = new StringJoiner(":");
         for (Path source : sources) {
             String copy = "lib/" + sources.indexOf(source);
@@ -137,8 +154,12 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
 
     private Command daemon(String name, Path base) {
         group(name).create(CgroupLimits.NONE);
-        return script(name, base).withEnvironment("BELT_GROUPS",
-                group(name).folders().stream().map(Path::toString).collect(Collectors.joining("\n")));
+        return script(name, base)
+                .withEnvironment(
+                        "BELT_GROUPS",
+                        group(name).folders().stream()
+                                .map(Path::toString)
+                                .collect(Collectors.joining("\n")));
     }
 
     private Command script(String step, Path base) {
@@ -166,7 +187,8 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
     }
 
     private static BeltException failure(String reason) {
-        return new BeltException.OperationFailed(LocalProblem.OUTBOUND, "cannot set up outbound access for local machines")
+        return new BeltException.OperationFailed(
+                        LocalProblem.OUTBOUND, "cannot set up outbound access for local machines")
                 .withDetail(String.join("; ", reason.strip().lines().limit(5).toList()));
     }
 

@@ -119,7 +119,11 @@ class LocalEngineIT {
                         Optional.empty());
         var creation =
                 new MachineCreation(
-                        local, wanted, _ -> {}, SshWait.of(TestHost.context("demo", folder)), host.offline());
+                        local,
+                        wanted,
+                        _ -> {},
+                        SshWait.of(TestHost.context("demo", folder)),
+                        host.offline());
         String base = creation.register(Instant.EPOCH);
         Machine machine = creation.make("node1", base);
         try {
@@ -205,7 +209,8 @@ class LocalEngineIT {
                         host.host(),
                         wanted,
                         _ -> {},
-                        new SshWait(Duration.ZERO, Duration.ZERO, Waiting.real()), host.offline());
+                        new SshWait(Duration.ZERO, Duration.ZERO, Waiting.real()),
+                        host.offline());
         String base = hasty.register(Instant.EPOCH);
         try {
             assertThatThrownBy(() -> hasty.make("late", base))

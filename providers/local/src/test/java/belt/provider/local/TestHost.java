@@ -66,7 +66,8 @@ record TestHost(Path folder) {
     }
 
     Outbound offline() {
-        return new Outbound(host(), ProviderOptions.read(type(), context("demo", folder)), Map.of());
+        return new Outbound(
+                host(), ProviderOptions.read(type(), context("demo", folder)), Map.of());
     }
 
     LocalType type() {
@@ -84,7 +85,12 @@ record TestHost(Path folder) {
 
     /// Without outbound access, because these tests run in the host's own network.
     static ProviderContext context(String cluster, Path stateDir) {
-        var around = new Surroundings(InstantSource.system(), Waiting.real(), Map.of("BELT_LOCAL_OUTBOUND", "false"), stateDir);
+        var around =
+                new Surroundings(
+                        InstantSource.system(),
+                        Waiting.real(),
+                        Map.of("BELT_LOCAL_OUTBOUND", "false"),
+                        stateDir);
         return ProviderContext.of(cluster, stateDir, around);
     }
 

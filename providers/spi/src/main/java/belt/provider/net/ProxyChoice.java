@@ -35,7 +35,8 @@ public record ProxyChoice(String host, int port, String user, Secret password) {
     }
 
     /// The same for variables from another source.
-    public static Optional<ProxyChoice> of(Function<String, Optional<String>> variables, URI target) {
+    public static Optional<ProxyChoice> of(
+            Function<String, Optional<String>> variables, URI target) {
         String scheme = target.getScheme().toLowerCase(Locale.ROOT);
         Optional<String> name =
                 either(variables, scheme + "_proxy")
@@ -45,7 +46,8 @@ public record ProxyChoice(String host, int port, String user, Secret password) {
     }
 
     /// The variable that is set, the lower-case one first.
-    private static Optional<String> either(Function<String, Optional<String>> variables, String name) {
+    private static Optional<String> either(
+            Function<String, Optional<String>> variables, String name) {
         return List.of(name, name.toUpperCase(Locale.ROOT)).stream()
                 .filter(each -> variables.apply(each).isPresent())
                 .findFirst();

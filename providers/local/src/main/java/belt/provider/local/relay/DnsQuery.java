@@ -68,8 +68,14 @@ final class DnsQuery {
         if (type() != A) {
             return response(NO_ERROR, 0).array();
         }
-        return response(NO_ERROR, 1).putShort((short) NAME_OF_QUESTION).putShort(A).putShort(INTERNET)
-                .putInt(0).putShort((short) 4).put(address.getAddress()).array();
+        return response(NO_ERROR, 1)
+                .putShort((short) NAME_OF_QUESTION)
+                .putShort(A)
+                .putShort(INTERNET)
+                .putInt(0)
+                .putShort((short) 4)
+                .put(address.getAddress())
+                .array();
     }
 
     byte[] failure() {
@@ -82,8 +88,11 @@ final class DnsQuery {
 
     private ByteBuffer response(int code, int answers) {
         return ByteBuffer.allocate(start.length + answers * RECORD_BYTES)
-                .put(start, 0, 2).putShort((short) (RECURSIVE_RESPONSE | code))
-                .putShort((short) 1).putShort((short) answers).putInt(0)
+                .put(start, 0, 2)
+                .putShort((short) (RECURSIVE_RESPONSE | code))
+                .putShort((short) 1)
+                .putShort((short) answers)
+                .putInt(0)
                 .put(start, HEADER_BYTES, start.length - HEADER_BYTES);
     }
 }

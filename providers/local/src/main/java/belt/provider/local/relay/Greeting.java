@@ -37,7 +37,8 @@ sealed interface Greeting {
             if (first == 22) { // a TLS handshake record
                 var record = new DataInputStream(in);
                 record.skipNBytes(2); // version
-                return new Tls(serverName(ByteBuffer.wrap(record.readNBytes(record.readUnsignedShort()))));
+                return new Tls(
+                        serverName(ByteBuffer.wrap(record.readNBytes(record.readUnsignedShort()))));
             }
             if (first >= 'A' && first <= 'Z') {
                 List<String> lines = ((char) first + readHead(in)).strip().lines().toList();

@@ -33,7 +33,8 @@ public final class HostProxy {
     public static Optional<HostProxy> of(Map<String, String> environment) {
         var proxy = new HostProxy();
         for (String name : PROXIES) {
-            findValue(environment, name).filter(HostProxy::isSupported)
+            findValue(environment, name)
+                    .filter(HostProxy::isSupported)
                     .ifPresent(value -> proxy.variables.setProperty(name, value));
         }
         if (proxy.variables.isEmpty()) {
@@ -46,7 +47,10 @@ public final class HostProxy {
     /// The names of the variables that {@link #of} ignores.
     public static List<String> unsupported(Map<String, String> environment) {
         return PROXIES.stream()
-                .filter(name -> findValue(environment, name).filter(value -> !isSupported(value)).isPresent())
+                .filter(name ->
+                        findValue(environment, name)
+                                .filter(value -> !isSupported(value))
+                                .isPresent())
                 .toList();
     }
 
@@ -97,11 +101,14 @@ public final class HostProxy {
     /// Empty for a direct connection. A proxy on the host is never asked for the host's loopback addresses.
     Optional<ProxyChoice> choose(String scheme, String host, int port) {
         if (host.matches("(?i)(.*\\.)?localhost\\.?")
-                || HostResolver.parse(host).filter(each -> each.isLoopbackAddress() || each.isAnyLocalAddress()).isPresent()) {
+                || HostResolver.parse(host)
+                        .filter(each -> each.isLoopbackAddress() || each.isAnyLocalAddress())
+                        .isPresent()) {
             return Optional.empty();
         }
         try {
-            return ProxyChoice.of(name -> Optional.ofNullable(variables.getProperty(name)),
+            return ProxyChoice.of(
+                    name -> Optional.ofNullable(variables.getProperty(name)),
                     new URI(scheme, null, host, port, null, null, null));
         } catch (URISyntaxException _) {
             return Optional.empty();

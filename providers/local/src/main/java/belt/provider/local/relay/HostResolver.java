@@ -19,11 +19,12 @@ public record HostResolver(Path root) {
 
     /// As in the C library: the first three servers, or the host itself if none is listed.
     List<InetAddress> servers() {
-        List<InetAddress> listed = lines(RESOLV_CONF, "nameserver")
-                .filter(words -> words.getFirst().equals("nameserver"))
-                .flatMap(words -> parse(words.get(1)).stream())
-                .limit(3)
-                .toList();
+        List<InetAddress> listed =
+                lines(RESOLV_CONF, "nameserver")
+                        .filter(words -> words.getFirst().equals("nameserver"))
+                        .flatMap(words -> parse(words.get(1)).stream())
+                        .limit(3)
+                        .toList();
         return listed.isEmpty() ? List.of(InetAddress.getLoopbackAddress()) : listed;
     }
 
@@ -57,7 +58,9 @@ public record HostResolver(Path root) {
 
     private Stream<List<String>> lines(String file, String containing) {
         try (Stream<String> lines = Files.lines(root.resolve(file), StandardCharsets.ISO_8859_1)) {
-            List<String> matching = lines.filter(line -> line.toLowerCase(Locale.ROOT).contains(containing)).toList();
+            List<String> matching =
+                    lines.filter(line -> line.toLowerCase(Locale.ROOT).contains(containing))
+                            .toList();
             return matching.stream()
                     .map(line -> List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+")))
                     .filter(words -> words.size() > 1);

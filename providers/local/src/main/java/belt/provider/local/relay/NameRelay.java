@@ -28,7 +28,8 @@ record NameRelay(HostResolver host, InetAddress router) {
     private static final int MAX_DATAGRAM_BYTES = 4096;
 
     private interface Transport {
-        byte[] exchange(byte[] query, InetSocketAddress server, int timeoutMillis) throws IOException;
+        byte[] exchange(byte[] query, InetSocketAddress server, int timeoutMillis)
+                throws IOException;
     }
 
     byte[] answerDatagram(byte[] message, Optional<HostProxy> proxy) throws IOException {
@@ -43,17 +44,25 @@ record NameRelay(HostResolver host, InetAddress router) {
         }
     }
 
-    private byte[] answer(byte[] message, Optional<HostProxy> proxy, Transport transport) throws IOException {
+    private byte[] answer(byte[] message, Optional<HostProxy> proxy, Transport transport)
+            throws IOException {
         DnsQuery query = DnsQuery.parse(message);
-        Optional<InetAddress> listed = query.asksForAddress() ? host.findListed(query.name()) : Optional.empty();
+        Optional<InetAddress> listed =
+                query.asksForAddress() ? host.findListed(query.name()) : Optional.empty();
         if (listed.isPresent()) {
             return query.answer(listed.get());
         }
-        boolean proxied = query.asksForAddress()
-                && proxy.filter(each -> mayBePublic(query.name()) && each.serves(query.name())).isPresent();
-        byte[] response = forward(message, transport, proxied ? PROXIED_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
-                .orElseGet(query::failure);
-        return proxied && DnsQuery.responseCode(response) != DnsQuery.NO_ERROR ? query.answer(router) : response;
+        boolean proxied =
+                query.asksForAddress()
+                        && proxy.filter(each ->
+                                        mayBePublic(query.name()) && each.serves(query.name()))
+                                .isPresent();
+        byte[] response =
+                forward(message, transport, proxied ? PROXIED_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
+                        .orElseGet(query::failure);
+        return proxied && DnsQuery.responseCode(response) != DnsQuery.NO_ERROR
+                ? query.answer(router)
+                : response;
     }
 
     /// The name of a service that does not exist yet must stay unknown, also with a search domain appended.
@@ -66,7 +75,11 @@ record NameRelay(HostResolver host, InetAddress router) {
         List<InetAddress> servers = host.servers();
         for (InetAddress server : servers) {
             try {
-                byte[] response = transport.exchange(query, new InetSocketAddress(server, PORT), timeoutMillis / servers.size());
+                byte[] response =
+                        transport.exchange(
+                                query,
+                                new InetSocketAddress(server, PORT),
+                                timeoutMillis / servers.size());
                 int code = DnsQuery.responseCode(response);
                 if (code == DnsQuery.NO_ERROR || code == DnsQuery.NO_SUCH_NAME) {
                     return Optional.of(response);
@@ -78,7 +91,8 @@ record NameRelay(HostResolver host, InetAddress router) {
         return Optional.empty();
     }
 
-    private static byte[] overUdp(byte[] query, InetSocketAddress server, int timeoutMillis) throws IOException {
+    private static byte[] overUdp(byte[] query, InetSocketAddress server, int timeoutMillis)
+            throws IOException {
         try (var socket = new DatagramSocket()) {
             socket.connect(server);
             socket.setSoTimeout(timeoutMillis);
@@ -89,7 +103,8 @@ record NameRelay(HostResolver host, InetAddress router) {
         }
     }
 
-    private static byte[] overTcp(byte[] query, InetSocketAddress server, int timeoutMillis) throws IOException {
+    private static byte[] overTcp(byte[] query, InetSocketAddress server, int timeoutMillis)
+            throws IOException {
         try (var socket = new Socket()) {
             socket.connect(server, timeoutMillis);
             socket.setSoTimeout(timeoutMillis);
@@ -104,6 +119,11 @@ record NameRelay(HostResolver host, InetAddress router) {
     }
 
     private static void write(Socket socket, byte[] message) throws IOException {
-        socket.getOutputStream().write(ByteBuffer.allocate(2 + message.length).putShort((short) message.length).put(message).array());
+        socket.getOutputStream()
+                .write(
+                        ByteBuffer.allocate(2 + message.length)
+                                .putShort((short) message.length)
+                                .put(message)
+                                .array());
     }
 }

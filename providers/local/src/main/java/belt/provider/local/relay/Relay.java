@@ -39,7 +39,8 @@ public final class Relay {
         InetAddress address = InetAddress.ofLiteral(arguments[1]);
         var names = new NameRelay(new HostResolver(Path.of("/")), address);
         DatagramSocket udp = router.call(() -> new DatagramSocket(NameRelay.PORT, address));
-        ServerSocket tcp = router.call(() -> new ServerSocket(NameRelay.PORT, MAX_REQUESTS, address));
+        ServerSocket tcp =
+                router.call(() -> new ServerSocket(NameRelay.PORT, MAX_REQUESTS, address));
         ServerSocket web = router.call(() -> new ServerSocket(WEB_PORT, MAX_REQUESTS, address));
         OriginalDestinations destinations = router.call(OriginalDestinations::new);
 
@@ -89,17 +90,18 @@ public final class Relay {
 
     private static void serve(Listener listener) {
         var slots = new Semaphore(MAX_REQUESTS);
-        Thread.ofPlatform().start(() -> {
-            while (true) {
-                slots.acquireUninterruptibly();
-                try {
-                    Request request = listener.next();
-                    Thread.startVirtualThread(() -> answer(request, slots));
-                } catch (IOException _) {
-                    slots.release();
-                }
-            }
-        });
+        Thread.ofPlatform()
+                .start(() -> {
+                    while (true) {
+                        slots.acquireUninterruptibly();
+                        try {
+                            Request request = listener.next();
+                            Thread.startVirtualThread(() -> answer(request, slots));
+                        } catch (IOException _) {
+                            slots.release();
+                        }
+                    }
+                });
     }
 
     private static void answer(Request request, Semaphore slots) {

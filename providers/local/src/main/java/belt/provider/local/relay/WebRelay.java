@@ -45,7 +45,9 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
                 }
             }
             case Greeting.Http request -> {
-                String host = hostOrAddress(request.findHeader("Host").orElse("").replaceFirst(":\\d+$", ""));
+                String host =
+                        hostOrAddress(
+                                request.findHeader("Host").orElse("").replaceFirst(":\\d+$", ""));
                 Optional<ProxyChoice> choice = choose("http", host);
                 if (choice.isPresent()) {
                     in.mark(0);
@@ -79,11 +81,13 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
                 : proxy.choose(scheme, host, destination.getPort());
     }
 
-    private void tunnel(ProxyChoice choice, String target, InputStream in) throws IOException, InterruptedException {
+    private void tunnel(ProxyChoice choice, String target, InputStream in)
+            throws IOException, InterruptedException {
         try (Socket server = connect(choice)) {
             send(server, choice, List.of("CONNECT " + target + " HTTP/1.1", "Host: " + target));
             server.setSoTimeout(CONNECT_MILLIS);
-            String status = Greeting.readHead(server.getInputStream()).lines().findFirst().orElse("");
+            String status =
+                    Greeting.readHead(server.getInputStream()).lines().findFirst().orElse("");
             if (!status.matches("HTTP/\\S+ 2\\d\\d.*")) {
                 throw failure(choice, "refused " + target + ": " + status);
             }
@@ -94,11 +98,13 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
     /// Proxies rarely allow tunnels to port 80. Only the first request is rewritten, so the connection must end after it.
     private void forward(ProxyChoice choice, String host, Greeting.Http request, InputStream in)
             throws IOException, InterruptedException {
-        String origin = "http://" + host + (destination.getPort() == 80 ? "" : ":" + destination.getPort());
+        String origin =
+                "http://" + host + (destination.getPort() == 80 ? "" : ":" + destination.getPort());
         var lines = new ArrayList<>(request.lines());
         lines.set(0, lines.getFirst().replaceFirst(" ", " " + origin));
         lines.removeIf(line -> line.matches("(?i)((proxy-)?connection|keep-alive):.*"));
-        boolean webSocket = request.findHeader("Upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
+        boolean webSocket =
+                request.findHeader("Upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
         lines.add(webSocket ? "Connection: Upgrade" : "Connection: close");
         try (Socket server = connect(choice)) {
             send(server, choice, lines);
@@ -131,16 +137,21 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
         return new ConnectException(message);
     }
 
-    private static void send(Socket server, ProxyChoice choice, List<String> lines) throws IOException {
+    private static void send(Socket server, ProxyChoice choice, List<String> lines)
+            throws IOException {
         String head = String.join("\r\n", lines);
         if (!choice.user().isEmpty()) {
             String login = choice.user() + ":" + choice.password().reveal();
-            head += "\r\nProxy-Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+            head +=
+                    "\r\nProxy-Authorization: Basic "
+                            + Base64.getEncoder()
+                                    .encodeToString(login.getBytes(StandardCharsets.UTF_8));
         }
         server.getOutputStream().write((head + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private void copyBothWays(InputStream fromClient, Socket server) throws IOException, InterruptedException {
+    private void copyBothWays(InputStream fromClient, Socket server)
+            throws IOException, InterruptedException {
         for (Socket each : List.of(client, server)) {
             each.setSoTimeout(0);
             each.setTcpNoDelay(true);
@@ -158,7 +169,8 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
             to.shutdownOutput();
         } catch (IOException _) {
             try (to) {
-                to.setSoLinger(true, 0); // a reset, so that a partial download does not look complete
+                to.setSoLinger(
+                        true, 0); // a reset, so that a partial download does not look complete
             } catch (IOException _) {
                 // The other direction has closed it.
             }
