@@ -22,10 +22,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bare local machine on a laptop whose firewall drops everything that is forwarded or inbound.
+@Tag("slow")
 class OutboundIT {
     private static final String GET = "curl -4 -sS -m 30 ";
     private static final String ADDRESS = GET + "https://downloads.test/address";

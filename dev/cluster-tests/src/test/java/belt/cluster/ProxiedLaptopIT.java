@@ -54,23 +54,35 @@ class ProxiedLaptopIT {
         sh.operator().file("belt.yaml", CLUSTER);
         sh.operator().file("site/compose.yaml", BUILT_IN);
         sh.operator().file("site/Dockerfile", "FROM hello\nRUN true\n");
-        sh.operator().file("app/compose.yaml", "services: {app: {build: .}, api: {image: 'busybox:1'}}\n");
-        sh.operator().file("app/Dockerfile", "FROM busybox:1\nRUN wget -O /file http://downloads.test/file\n");
+        sh.operator()
+                .file(
+                        "app/compose.yaml",
+                        "services: {app: {build: .}, api: {image: 'busybox:1'}}\n");
+        sh.operator()
+                .file(
+                        "app/Dockerfile",
+                        "FROM busybox:1\nRUN wget -O /file http://downloads.test/file\n");
         var softly = new SoftAssertions();
         try {
-            for (String command : List.of(
-                    "belt up -y",
-                    "belt service create --name other hello",
-                    "belt ssh node1 -- mkdir /mnt/backups; belt compose -f site/compose.yaml up -d --wait",
-                    "belt volume backup site_data")) {
+            for (String command :
+                    List.of(
+                            "belt up -y",
+                            "belt service create --name other hello",
+                            "belt ssh node1 -- mkdir /mnt/backups; belt compose -f site/compose.yaml up -d --wait",
+                            "belt volume backup site_data")) {
                 int start = sh.ok("cat \"$BED_LOGS/stub.log\"").length();
                 sh.ok(command);
-                softly.assertThat(sh.ok("cat \"$BED_LOGS/stub.log\"").substring(start)).as(command).doesNotContain("query[A");
+                softly.assertThat(sh.ok("cat \"$BED_LOGS/stub.log\"").substring(start))
+                        .as(command)
+                        .doesNotContain("query[A");
             }
             sh.ok("belt compose -f app/compose.yaml up -d --wait");
-            assertThat(sh.ok("belt compose -f app/compose.yaml exec -T app sh -c 'cat /file; wget -qO- downloads.test/file; wget -qO- api'"))
+            assertThat(
+                            sh.ok(
+                                    "belt compose -f app/compose.yaml exec -T app sh -c 'cat /file; wget -qO- downloads.test/file; wget -qO- api'"))
                     .contains("downloadeddownloadedneighbor");
-            assertThat(sh.ok("cat \"$BED_LOGS/stub.log\"")).contains("query[A] registry-1.docker.io");
+            assertThat(sh.ok("cat \"$BED_LOGS/stub.log\""))
+                    .contains("query[A] registry-1.docker.io");
             softly.assertAll();
         } finally {
             sh.run("belt down -y --accept-risk data-loss");

@@ -39,7 +39,7 @@ final class BasePackages {
                     "python3", // for Ansible's modules
                     "python3-apt",
                     "rsync",
-                    "haproxy", // machines reach no package source, and routes need it
+                    "haproxy", // machines have no package sources, and routes need it
                     "restic");
 
     /// Additional packages for `init=systemd`.

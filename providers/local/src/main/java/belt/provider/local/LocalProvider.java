@@ -97,8 +97,12 @@ final class LocalProvider implements MachineProvider {
         var spec = request.spec().withRegion(LocalType.NAME).withImage(image);
         List<Batch> batches =
                 fresh.isEmpty() ? List.of() : List.of(Batch.of(fresh, spec, Price.ZERO));
-        List<String> notes =
-                fresh.isEmpty() ? List.of() : host.images().source(image).describeDownloads(image);
+        var notes = new ArrayList<String>();
+        if (!fresh.isEmpty()) {
+            BaseSource source = host.images().source(image);
+            notes.addAll(source.describeDownloads(image));
+            notes.addAll(outbound.notes(source));
+        }
         return new CreatePlan(batches, existing, 1, notes);
     }
 

@@ -24,8 +24,8 @@ record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait, Outbo
                 folder.write(record.started(BootId.current()));
                 processes.start(fabric, host.bases(), outbound);
                 processes.awaitSsh(sshWait);
-            } else {
-                outbound.connect(record, processes.disk(), host.readyFor(record, folder));
+            } else if (host.fabric().isPresent()) {
+                outbound.connect(record, processes.disk(), host.fabric().orElseThrow());
             }
             return record.toMachine(MachineState.ACTIVE, null);
         }

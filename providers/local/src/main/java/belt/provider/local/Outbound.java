@@ -34,14 +34,15 @@ final class Outbound {
         this.requested = options.find(OPTION.key()).map(_ -> options.has(OPTION.key()));
     }
 
-    /// What will not work for new machines.
-    ///
-    /// @param downloaded whether their image brings its own programs
-    List<String> notes(boolean downloaded) {
+    /// What may not work for new machines.
+    List<String> notes(BaseSource source) {
         var notes = new ArrayList<String>();
         if (requested.orElse(true)) {
-            if (!downloaded && !Uplink.isInstalled(host.root())) {
-                notes.add("local machines need the package slirp4netns for outbound access");
+            if (source.unpacked().stream()
+                    .anyMatch(each ->
+                            each.names().contains(BasePackages.UPLINK) && !each.isThere())) {
+                notes.add(
+                        "if slirp4netns cannot be downloaded, the machines have no outbound access");
             }
             for (String name : HostProxy.unsupported(environment)) {
                 notes.add("local machines ignore " + name + ", because it is not an http:// URL");

@@ -34,8 +34,16 @@ class RelayParsersTest {
 
     @Test
     void leavesOtherProtocolsAndRequestsToAProxyAlone() {
-        for (String text : new String[] {"", "SSH-2.0-x\r\n", "PRI * HTTP/2.0\r\n\r\n", "GET http://a.test/ HTTP/1.1\r\n\r\n", "G".repeat(1 << 17)}) {
-            assertThat(greeting(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(new Greeting.Other());
+        for (String text :
+                new String[] {
+                    "",
+                    "SSH-2.0-x\r\n",
+                    "PRI * HTTP/2.0\r\n\r\n",
+                    "GET http://a.test/ HTTP/1.1\r\n\r\n",
+                    "G".repeat(1 << 17)
+                }) {
+            assertThat(greeting(text.getBytes(StandardCharsets.UTF_8)))
+                    .isEqualTo(new Greeting.Other());
         }
     }
 
@@ -55,7 +63,14 @@ class RelayParsersTest {
         assertThat(HostProxy.of(socks)).isEmpty();
         assertThat(HostProxy.unsupported(socks)).containsExactly("all_proxy");
 
-        HostProxy proxy = HostProxy.of(Map.of("HTTPS_PROXY", "proxy.test:1", "NO_PROXY", "::1,.corp.test, 10.0.0.0/8,")).orElseThrow();
+        HostProxy proxy =
+                HostProxy.of(
+                                Map.of(
+                                        "HTTPS_PROXY",
+                                        "proxy.test:1",
+                                        "NO_PROXY",
+                                        "::1,.corp.test, 10.0.0.0/8,"))
+                        .orElseThrow();
         assertThat(proxy.serves("a.test")).isTrue();
         assertThat(proxy.serves("a.corp.test")).isFalse();
         assertThat(proxy.serves("127.0.0.2")).isFalse();
