@@ -303,6 +303,8 @@ class ComposeCommandsTest {
                 web: {image: hello, depends_on: [db], environment: {A: a, B: b}, ports: ["8080:80"]}
                 db: {image: hello, volumes: ["data:/data", /cache]}
                 """);
+        FakeTasks.Rule exiting =
+                cluster.tasks().exit(task -> task.spec().name().contains("-run-"), 4);
         assertThat(compose(4, "run --rm -T -e A=other web ls -l")).matches("start -ai \\w{64}\n");
         assertThat(services()).containsExactly("shop_db");
         ServiceSpec job = cluster.tasks().all().getLast().spec();
@@ -311,7 +313,10 @@ class ComposeCommandsTest {
         assertThat(job.ports()).isEmpty();
         assertThat(job.task().networks()).singleElement().matches(each -> each.aliases().isEmpty());
 
-        compose(4, "run db");
+        exiting.lift();
+        compose(4, "run --rm db");
+        assertThat(services()).as("docker has exited, but the job has not").hasSize(2);
+        assertThat(run.err).contains("was kept");
         assertThat(cluster.tasks().all().getLast().spec().container().mounts())
                 .extracting(Mount::source)
                 .containsExactlyInAnyOrder("shop_data", "");

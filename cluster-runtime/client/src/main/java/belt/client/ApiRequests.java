@@ -130,6 +130,16 @@ final class ApiRequests {
         return wire.open(path);
     }
 
+    /// Sends a `POST` and returns as soon as the head of its response has arrived.
+    InputStream begin(String path) {
+        policy.requireAllowed("POST", path, place());
+        return wire.openNew("POST", path).body();
+    }
+
+    ConnectionWatch watch() {
+        return wire.watch();
+    }
+
     TcpTunnel upgrade(String path) {
         return upgrade(path, NOTHING);
     }

@@ -3,8 +3,14 @@ package belt.client;
 import belt.client.link.TcpTunnel;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /// Runs processes in the containers of this client's node, without a terminal.
 public final class ProcessClient {
@@ -25,10 +31,13 @@ public final class ProcessClient {
     /// The engine may close the output shortly before it records the exit code.
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
+    /// Without a confirmed end, a process that continues is the sign of a lost connection.
+    private static final Duration UNCONFIRMED_EXIT_TIMEOUT = Duration.ofSeconds(1);
+
     private static final Duration EXIT_INTERVAL = Duration.ofMillis(100);
 
     /// The exit code of a process that SIGPIPE has ended.
-    private static final int OUTPUT_CLOSED = 141;
+    public static final int OUTPUT_CLOSED = 141;
 
     private final ApiRequests api;
 
@@ -56,38 +65,89 @@ public final class ProcessClient {
             return 0;
         }
         try (TcpTunnel tunnel = api.upgrade(path + "/start", start.bytes())) {
-            if (!streams.copy(tunnel, request.input(), api.place())) {
-                return OUTPUT_CLOSED;
-            }
+            return follow(tunnel, request.input(), streams, () -> api.getObject(path + "/json"))
+                    .orElse(OUTPUT_CLOSED);
         }
-        return awaitExit(path);
     }
 
-    private int awaitExit(String exec) throws InterruptedException {
-        Deadline deadline = Deadline.in(EXIT_TIMEOUT);
+    /// Attaches to a created container, starts it, and returns its exit code.
+    ///
+    /// @throws BeltException.Unreachable if the container may have started, and its output or exit code is not known completely
+    public int start(String container, boolean input, ProcessStreams streams)
+            throws InterruptedException {
+        String path = containerPath(container);
+        // A restart of the engine ends the output regularly, but breaks the wait.
+        try (TcpTunnel tunnel =
+                        api.upgrade(path + "/attach?stream=1&stdout=1&stderr=1&stdin=" + input);
+                InputStream exit = api.begin(path + "/wait?condition=next-exit")) {
+            start(container);
+            if (follow(tunnel, input, streams, () -> state(container)).isEmpty()) {
+                return OUTPUT_CLOSED;
+            }
+            return Math.toIntExact(JsonObject.parse(exit.readAllBytes()).number("StatusCode"));
+        } catch (IOException e) {
+            throw ProcessStreams.incomplete(api.place(), e);
+        }
+    }
+
+    private void start(String container) {
+        try {
+            api.post(containerPath(container) + "/start");
+        } catch (BeltException e) {
+            // Only the response may have been lost.
+            if (findRunning(container).orElse(true)) {
+                throw ProcessStreams.incomplete(api.place(), e);
+            }
+            throw e;
+        }
+    }
+
+    /// Whether a container is running; empty if the node cannot tell.
+    public Optional<Boolean> findRunning(String container) {
+        try {
+            return Optional.of(state(container).flag("Running"));
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// For a stream that another program opens to this node.
+    public ConnectionWatch watch() {
+        return api.watch();
+    }
+
+    /// @return the exit code; empty if the local output was closed first
+    private OptionalInt follow(
+            TcpTunnel tunnel, boolean input, ProcessStreams streams, Supplier<JsonObject> state)
+            throws InterruptedException {
+        try (ConnectionWatch watch = tunnel.confirmsEnd() ? null : watch()) {
+            if (!streams.copy(tunnel, input)) {
+                return OptionalInt.empty();
+            }
+            int code = awaitExit(state, watch == null ? EXIT_TIMEOUT : UNCONFIRMED_EXIT_TIMEOUT);
+            if (watch != null) {
+                watch.requireUnbroken();
+            }
+            return OptionalInt.of(code);
+        } catch (IOException | BeltException e) {
+            throw ProcessStreams.incomplete(api.place(), e);
+        }
+    }
+
+    private static int awaitExit(Supplier<JsonObject> process, Duration timeout)
+            throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(timeout);
         do {
-            JsonObject state = api.getObject(exec + "/json");
+            JsonObject state = process.get();
             if (!state.flag("Running") && state.find("ExitCode") != null) {
                 return Math.toIntExact(state.number("ExitCode"));
             }
         } while (deadline.pause(EXIT_INTERVAL));
-        throw new BeltException.Unreachable(
-                ClientProblem.CONNECTION_LOST,
-                api.place() + ": the connection was closed before the command finished");
+        throw new EOFException("the output ended before the process");
     }
 
-    /// Attaches to a created container, starts it, and returns its exit code.
-    public int start(String container, boolean input, ProcessStreams streams)
-            throws InterruptedException {
-        String path = containerPath(container);
-        try (TcpTunnel tunnel =
-                api.upgrade(path + "/attach?stream=1&stdout=1&stderr=1&stdin=" + input)) {
-            api.post(path + "/start");
-            if (!streams.copy(tunnel, input, api.place())) {
-                return OUTPUT_CLOSED;
-            }
-        }
-        return Math.toIntExact(api.object(api.post(path + "/wait")).number("StatusCode"));
+    private JsonObject state(String container) {
+        return api.getObject(containerPath(container) + "/json").object("State");
     }
 
     private static String containerPath(String container) {

@@ -3,7 +3,9 @@ package belt.client;
 import belt.client.link.Link;
 import belt.client.link.TcpTunnel;
 import belt.core.BeltException;
+import belt.core.OutputEnd;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -18,8 +20,10 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     /// Copies until the process's output ends. Other threads do the I/O, so that the caller can be interrupted.
     ///
     /// @return false if the local output was closed first
-    boolean copy(TcpTunnel tunnel, boolean input, String place) throws InterruptedException {
-        var download = new FutureTask<>(() -> download(new DataInputStream(tunnel.input())));
+    boolean copy(TcpTunnel tunnel, boolean input) throws IOException, InterruptedException {
+        var download =
+                new FutureTask<>(
+                        () -> download(new DataInputStream(tunnel.input()), tunnel.confirmsEnd()));
         Thread.ofVirtual().name("process output").start(download);
         Thread upload =
                 Thread.ofVirtual()
@@ -29,20 +33,30 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
         try {
             return download.get();
         } catch (ExecutionException e) {
-            throw new BeltException.Unreachable(
-                    ClientProblem.CONNECTION_LOST,
-                    place + ": the connection was lost before the end of the command's output",
-                    e);
+            throw new IOException(e.getCause());
         } finally {
             upload.interrupt();
             download.cancel(true);
         }
     }
 
+    static BeltException incomplete(String place, Exception cause) {
+        return new BeltException.Unreachable(
+                        ClientProblem.CONNECTION_LOST,
+                        place
+                                + ": the connection was lost before the end of the command was confirmed",
+                        cause)
+                .withDetail("its output may be incomplete, and it may still be running");
+    }
+
     private static void upload(InputStream from, Link link) {
         try {
             try {
-                from.transferTo(link.output());
+                byte[] buffer = new byte[BUFFER_BYTES];
+                for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+                    link.output().write(buffer, 0, count);
+                    link.output().flush();
+                }
             } finally {
                 link.shutdownOutput();
             }
@@ -52,10 +66,14 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     }
 
     /// Each frame has the stream's number, three zeros, the length and the data.
-    private boolean download(DataInputStream frames) throws IOException {
+    private boolean download(DataInputStream frames, boolean confirmsEnd) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
             frames.readFully(buffer, 0, 3);
+            if (stream == OutputEnd.STREAM) {
+                frames.readInt();
+                return true;
+            }
             PrintStream target = stream == STDOUT ? out : err;
             for (int left = frames.readInt(); left > 0; left -= BUFFER_BYTES) {
                 int count = Math.min(left, BUFFER_BYTES);
@@ -66,6 +84,9 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
             if (out.checkError()) {
                 return false;
             }
+        }
+        if (confirmsEnd) {
+            throw new EOFException("the node did not confirm the end of the output");
         }
         return true;
     }

@@ -9,7 +9,9 @@ import belt.client.link.Upload;
 import belt.client.tls.OpenSslSession;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.OutputEnd;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -235,33 +237,50 @@ final class Wire implements AutoCloseable {
         Connection reused = takeIdle();
         if (reused != null) {
             try {
-                return open(reused, path);
+                return open(reused, "GET", path);
             } catch (SocketTimeoutException e) {
                 throw lost(e);
             } catch (IOException _) {
                 // The node has closed the idle connection.
             }
         }
+        return openNew("GET", path);
+    }
+
+    /// As {@link #open}, on a new connection.
+    Connection.Answer openNew(String method, String path) {
         try {
-            return open(connect(usual), path);
+            return open(connect(usual), method, path);
         } catch (IOException e) {
             throw lost(e);
         }
     }
 
-    private Connection.Answer open(Connection connection, String path) throws IOException {
+    private Connection.Answer open(Connection connection, String method, String path)
+            throws IOException {
         try {
             Connection.Answer answer =
-                    connection.exchange("GET", path, place(), new byte[0], usual);
+                    connection.exchange(method, path, place(), new byte[0], usual);
             if (answer.status() >= 300) {
                 throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
             }
             connection.waitForEver();
             return new Connection.Answer(
-                    answer.status(), answer.headers(), new OwningStream(answer.body(), connection));
+                    answer.status(), answer.headers(), new OwningStream(answer, connection));
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
+        }
+    }
+
+    /// @throws BeltException if the node does not answer
+    ConnectionWatch watch() {
+        Connection connection = connect(usual);
+        try {
+            return ConnectionWatch.start(connection, place(), usual);
+        } catch (IOException e) {
+            connection.close();
+            throw lost(e);
         }
     }
 
@@ -279,9 +298,11 @@ final class Wire implements AutoCloseable {
                             place(),
                             body,
                             usual,
-                            "Connection: Upgrade\r\nUpgrade: tcp\r\n");
+                            "Connection: Upgrade\r\nUpgrade: tcp\r\n"
+                                    + OutputEnd.HEADER
+                                    + ": 1\r\n");
             if (answer.status() == 101) {
-                return connection.upgraded();
+                return connection.upgraded(answer);
             }
             try (connection) {
                 throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
@@ -466,24 +487,31 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /// A body that ends with its connection.
+    /// A body that closes its connection.
     private static final class OwningStream extends InputStream {
-        private final InputStream body;
+        private final Connection.Answer answer;
         private final Connection connection;
 
-        OwningStream(InputStream body, Connection connection) {
-            this.body = body;
+        OwningStream(Connection.Answer answer, Connection connection) {
+            this.answer = answer;
             this.connection = connection;
         }
 
         @Override
         public int read() throws IOException {
-            return body.read();
+            return confirmed(answer.body().read());
         }
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            return body.read(bytes, offset, length);
+            return confirmed(answer.body().read(bytes, offset, length));
+        }
+
+        private int confirmed(int result) throws EOFException {
+            if (result < 0 && !answer.framed()) {
+                throw new EOFException("the node did not confirm the end of its response");
+            }
+            return result;
         }
 
         @Override

@@ -41,14 +41,18 @@ class LogStreamTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void endsWhenAllIsSaid(boolean chunked) throws Exception {
+    void endsOnlyWithTheLastChunk(boolean chunked) throws Exception {
         String all = chunked ? CHUNKED + chunk(HELLO) + "0\r\n\r\n" : OPEN + HELLO;
         try (ScriptedNode node = node(Answer.last(all));
                 ClusterClient client = node.client();
                 LogStream log =
                         client.logs().service("s1", new LogClient.Query(-1, false, null, false))) {
             assertThat(log.next()).contains(hello());
-            assertThat(log.next()).isEmpty();
+            if (chunked) {
+                assertThat(log.next()).isEmpty();
+            } else {
+                assertThatThrownBy(log::next).isInstanceOf(BeltException.Unreachable.class);
+            }
         }
     }
 

@@ -5,11 +5,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 
 /// Demultiplexes the engine's log streams: frames of an eight-byte header (stream, three zeros, big-endian length)
 /// without a terminal, raw bytes with one.
 final class LogFrames {
     private static final int MAX_LINE = 16 * 1024;
+
+    /// The stream on which the engine reports that it cannot read the rest of the log.
+    private static final int ENGINE_ERROR = 3;
 
     private LogFrames() {}
 
@@ -39,6 +43,9 @@ final class LogFrames {
             byte[] data = in.readNBytes(length);
             if (data.length < length) {
                 throw new EOFException("the log stream ended inside a line");
+            }
+            if (header[0] == ENGINE_ERROR) {
+                throw new IOException(new String(data, StandardCharsets.UTF_8).strip());
             }
             sink.line(header[0] == 2 ? 2 : 1, data);
         }

@@ -125,15 +125,29 @@ final class ComposeRun implements Command {
     }
 
     private int attach(Call call, String job) throws InterruptedException {
+        boolean unfinished = false;
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
             BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
-            return TaskConsole.start(
-                    call, task, process.readsInput(call), process.hasTerminal(call));
+            try {
+                TaskConsole.Ending ending =
+                        TaskConsole.start(
+                                call, task, process.readsInput(call), process.hasTerminal(call));
+                unfinished = !ending.finished();
+                return ending.code();
+            } catch (BeltException.Unreachable e) {
+                unfinished = true;
+                throw e.withRemedy("belt service ps " + job);
+            }
         } finally {
-            if (call.has(remove) || call.interrupts().requested()) {
+            if (call.interrupts().requested() || (call.has(remove) && !unfinished)) {
                 ServiceClient services = call.apis().manager().client().services();
                 services.find(job).ifPresent(found -> services.remove(found.id()));
+            } else if (unfinished) {
+                call.out()
+                        .warn(
+                                "job %s was kept and may still be running. Read its output with belt logs %1$s, then remove it with belt service rm %1$s"
+                                        .formatted(job));
             }
         }
     }

@@ -61,11 +61,17 @@ final class Docker implements Command {
             return many(call, cluster, apis, cli, machines);
         }
         Machine machine = machines.getFirst();
-        if (cli.isEmpty()) {
-            return new RemoteDocker(call, cluster).run(machine, call.arguments());
-        }
-        int code = cli.get().run(apis, machine, call.arguments());
-        if (code != 0) {
+        List<String> words = call.arguments();
+        int code =
+                new AttachedDocker(call, apis, machine)
+                        .run(
+                                words,
+                                () ->
+                                        cli.isPresent()
+                                                ? cli.get().run(apis, machine, words)
+                                                : new RemoteDocker(call, cluster)
+                                                        .run(machine, words));
+        if (code != 0 && cli.isPresent()) {
             hint(call, apis, machine);
         }
         return code;
@@ -137,8 +143,14 @@ final class Docker implements Command {
     private static int one(
             Call call, ClusterState cluster, Apis apis, Optional<DockerCli> cli, Machine machine)
             throws InterruptedException {
-        return cli.isPresent()
-                ? cli.get().runPrefixed(apis, machine, call.arguments())
-                : new RemoteDocker(call, cluster).runPrefixed(machine, call.arguments());
+        List<String> words = call.arguments();
+        return new AttachedDocker(call, apis, machine)
+                .run(
+                        words,
+                        () ->
+                                cli.isPresent()
+                                        ? cli.get().runPrefixed(apis, machine, words)
+                                        : new RemoteDocker(call, cluster)
+                                                .runPrefixed(machine, words));
     }
 }

@@ -22,6 +22,8 @@ final class DockerWords {
     private static final Set<String> FOR_MANAGERS =
             Set.of("node", "service", "stack", "swarm", "secret", "config");
 
+    private static final Set<String> ATTACHING = Set.of("attach", "exec", "run", "start");
+
     private DockerWords() {}
 
     /// Docker's command, as `ps`; empty if there is none.
@@ -41,5 +43,13 @@ final class DockerWords {
     /// Whether any manager can answer. All other commands are about one engine: its containers, images and volumes.
     static boolean areForManagers(List<String> words) {
         return FOR_MANAGERS.contains(command(words));
+    }
+
+    /// Whether the command can attach to the streams of a container. All other streams have HTTP's framing.
+    static boolean mayAttach(List<String> words) {
+        String command = command(words);
+        return ATTACHING.contains(command)
+                || (Set.of("container", "compose").contains(command)
+                        && words.stream().anyMatch(ATTACHING::contains));
     }
 }

@@ -16,8 +16,6 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.ShellWords;
 import belt.model.TaskState;
-import belt.operations.access.AccessWiring;
-import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.Login;
@@ -106,12 +104,12 @@ final class Exec implements Command {
                     where, cluster.inventory().machines().stream().map(Machine::name).toList());
         }
         if (hasNodes || machine.isEmpty()) {
+            Optional<TaskSummary> task = Optional.empty();
             try {
-                Apis apis = new AccessWiring(call.invocation(), cluster).apis();
-                ClusterClient client = apis.manager().client();
-                Optional<TaskSummary> task = task(client, where);
+                ClusterClient client = call.apis().manager().client();
+                task = task(client, where);
                 if (task.isPresent()) {
-                    return inContainer(call, cluster, apis, client, task.get());
+                    return inContainer(call, cluster, client, task.get());
                 }
                 if (machine.isEmpty()) {
                     throw unknown(
@@ -119,7 +117,7 @@ final class Exec implements Command {
                             client.services().list().stream().map(ServiceSummary::name).toList());
                 }
             } catch (BeltException.Unreachable e) {
-                if (machine.isEmpty() || TaskConsole.usesApi(call)) {
+                if (task.isPresent() || machine.isEmpty() || TaskConsole.usesApi(call)) {
                     throw e;
                 }
                 // commands on machines need no cluster, least of all one that works
@@ -166,24 +164,10 @@ final class Exec implements Command {
         return call.withArguments(words);
     }
 
-    private int inContainer(
-            Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
+    private int inContainer(Call call, ClusterState cluster, ClusterClient client, TaskSummary task)
             throws InterruptedException {
-        String container = task.containerId();
-        boolean plainProcess = container.isEmpty() || task.image().isEmpty();
-        if (!plainProcess && TaskConsole.usesApi(call)) {
-            var request =
-                    new ProcessClient.ExecRequest(
-                            command(call),
-                            TaskConsole.environment(call, call.get(env)),
-                            call.find(user).orElse(""),
-                            call.find(workdir).orElse(""),
-                            true,
-                            false);
-            return TaskConsole.exec(call, task, request, false);
-        }
-        Machine machine = machine(cluster, client, client.nodes().require(task.nodeId()));
-        if (plainProcess) {
+        if (task.containerId().isEmpty() || task.image().isEmpty()) {
+            Machine machine = machine(cluster, client, client.nodes().require(task.nodeId()));
             throw new BeltException.Refused(
                             SwarmProblem.NO_CONTAINER,
                             call.argument(0)
@@ -192,11 +176,16 @@ final class Exec implements Command {
                                     + ", not in a container")
                     .withRemedy("belt ssh " + machine.name());
         }
-        Optional<DockerCli> cli = DockerCli.find(call);
-        List<String> words = words(call, container, cli.isPresent());
-        return cli.isPresent()
-                ? cli.get().run(apis, machine, words)
-                : new RemoteDocker(call, cluster).run(machine, words);
+        var request =
+                new ProcessClient.ExecRequest(
+                        command(call),
+                        TaskConsole.environment(call, call.get(env)),
+                        call.find(user).orElse(""),
+                        call.find(workdir).orElse(""),
+                        true,
+                        false);
+        return TaskConsole.exec(
+                call, task, request, call.io().terminals().in() && call.io().terminals().out());
     }
 
     /// On a machine the account is the one that belt logs in with, or root.
@@ -242,19 +231,6 @@ final class Exec implements Command {
 
     private static List<String> command(Call call) {
         return MachineExec.command(call.arguments());
-    }
-
-    private List<String> words(Call call, String container, boolean local) {
-        var words = new ArrayList<String>(List.of("exec", "-i"));
-        if (local && call.io().terminals().in() && call.io().terminals().out()) {
-            words.add("-t");
-        }
-        call.get(env).forEach(each -> words.addAll(List.of("-e", each)));
-        call.find(user).ifPresent(each -> words.addAll(List.of("-u", each)));
-        call.find(workdir).ifPresent(each -> words.addAll(List.of("-w", each)));
-        words.add(container);
-        words.addAll(command(call));
-        return words;
     }
 
     /// A service, one of its tasks by number (`web.2`), or a task's id.

@@ -5,22 +5,28 @@ import belt.client.ClusterClient;
 import belt.client.ProcessClient;
 import belt.client.ProcessStreams;
 import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.operations.access.api.Apis;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Connects the operator's streams to the container of a task, with the local docker CLI or else with that of the task's node.
-/// A pipeline has neither a key file nor SSH, so it uses the node's API.
+/// Connects the operator's streams to the container of a task through the node's API, which confirms the end of the output. For a terminal,
+/// or if the API is unavailable, it uses the local docker CLI or else that of the task's node.
 public final class TaskConsole {
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(100);
+
     private TaskConsole() {}
 
-    /// Whether belt itself is the Docker client. It then allocates no terminal.
+    /// Whether only the API can be used, because a pipeline has neither a key file nor SSH. No terminal is allocated then.
     public static boolean usesApi(Call call) {
         return call.invocation().environment().findCredential().isPresent();
     }
@@ -29,9 +35,9 @@ public final class TaskConsole {
     public static int exec(
             Call call, TaskSummary task, ProcessClient.ExecRequest request, boolean terminal)
             throws InterruptedException {
-        if (usesApi(call)) {
-            return throughApi(
-                    call, task, (node, streams) -> node.exec(task.containerId(), request, streams));
+        ProcessClient node = processes(call, task);
+        if (choosesApi(call, node, task, terminal)) {
+            return withStreams(call, streams -> node.exec(task.containerId(), request, streams));
         }
         var words = new ArrayList<>(List.of("exec"));
         if (request.detached()) {
@@ -40,7 +46,15 @@ public final class TaskConsole {
         if (request.input()) {
             words.add(terminal ? "-it" : "-i");
         }
-        request.environment().forEach(each -> words.addAll(List.of("-e", each)));
+        for (String pair : request.environment()) {
+            // A local docker inherits the variable, which keeps its value out of the process list.
+            String name = pair.split("=", 2)[0];
+            boolean inherited =
+                    environment(call, List.of(name)).contains(pair)
+                            && !name.startsWith("DOCKER_")
+                            && DockerCli.find(call).isPresent();
+            words.addAll(List.of("-e", inherited ? name : pair));
+        }
         if (!request.user().isEmpty()) {
             words.addAll(List.of("-u", request.user()));
         }
@@ -52,19 +66,40 @@ public final class TaskConsole {
         return run(call, task, words, terminal);
     }
 
-    /// Starts the task's container, and returns its exit code.
-    public static int start(Call call, TaskSummary task, boolean input, boolean terminal)
+    /// How an attached container was left.
+    ///
+    /// @param finished false if it may still be running
+    public record Ending(int code, boolean finished) {}
+
+    /// Starts the task's container.
+    ///
+    /// @throws BeltException.Unreachable if the connection was lost
+    public static Ending start(Call call, TaskSummary task, boolean input, boolean terminal)
             throws InterruptedException {
-        return usesApi(call)
-                ? throughApi(
-                        call,
-                        task,
-                        (node, streams) -> node.start(task.containerId(), input, streams))
-                : run(
-                        call,
-                        task,
-                        List.of("start", input ? "-ai" : "-a", task.containerId()),
-                        terminal);
+        ProcessClient node = processes(call, task);
+        String container = task.containerId();
+        if (choosesApi(call, node, task, terminal)) {
+            int code = withStreams(call, streams -> node.start(container, input, streams));
+            return new Ending(
+                    code, code != ProcessClient.OUTPUT_CLOSED || isReportedEnded(call, task));
+        }
+        int code = run(call, task, List.of("start", input ? "-ai" : "-a", container), terminal);
+        // docker also exits when it detaches or loses the connection.
+        Optional<Boolean> running = node.findRunning(container);
+        return new Ending(code, running.isPresent() ? !running.get() : isReportedEnded(call, task));
+    }
+
+    private static boolean isReportedEnded(Call call, TaskSummary task)
+            throws InterruptedException {
+        try {
+            ClusterClient manager = call.apis().manager().client();
+            return Deadline.in(REPORT_TIMEOUT)
+                    .await(
+                            REPORT_INTERVAL,
+                            () -> manager.tasks().require(task.id()).state().terminal());
+        } catch (BeltException _) {
+            return false;
+        }
     }
 
     /// `KEY=VALUE` pairs. A key without a value takes the operator's, if there is one.
@@ -80,16 +115,23 @@ public final class TaskConsole {
 
     @FunctionalInterface
     private interface Attachment {
-        int run(ProcessClient node, ProcessStreams streams) throws InterruptedException;
+        int run(ProcessStreams streams) throws InterruptedException;
     }
 
-    private static int throughApi(Call call, TaskSummary task, Attachment attachment)
+    private static ProcessClient processes(Call call, TaskSummary task)
             throws InterruptedException {
         Apis apis = call.apis();
-        ClusterClient node = apis.ofNode(apis.recentManager().nodes().require(task.nodeId()));
+        return apis.ofNode(apis.recentManager().nodes().require(task.nodeId())).processes();
+    }
+
+    private static boolean choosesApi(
+            Call call, ProcessClient node, TaskSummary task, boolean terminal) {
+        return usesApi(call) || (!terminal && node.findRunning(task.containerId()).isPresent());
+    }
+
+    private static int withStreams(Call call, Attachment attachment) throws InterruptedException {
         try (InputStream in = call.io().forRemoteProgram()) {
-            return attachment.run(
-                    node.processes(), new ProcessStreams(in, call.io().out(), call.io().err()));
+            return attachment.run(new ProcessStreams(in, call.io().out(), call.io().err()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,10 +146,17 @@ public final class TaskConsole {
         Machine machine =
                 apis.requireMachine(apis.manager().client().nodes().require(task.nodeId()));
         Optional<DockerCli> cli = DockerCli.find(call);
-        if (cli.isPresent()) {
-            return cli.get().run(apis, machine, words);
-        }
-        var remote = new RemoteDocker(call, call.cluster());
-        return terminal ? remote.runInTerminal(machine, words) : remote.run(machine, words);
+        return new AttachedDocker(call, apis, machine)
+                .run(
+                        words,
+                        () -> {
+                            if (cli.isPresent()) {
+                                return cli.get().run(apis, machine, words);
+                            }
+                            var remote = new RemoteDocker(call, call.cluster());
+                            return terminal
+                                    ? remote.runInTerminal(machine, words)
+                                    : remote.run(machine, words);
+                        });
     }
 }

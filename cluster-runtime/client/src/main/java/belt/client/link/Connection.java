@@ -1,5 +1,6 @@
 package belt.client.link;
 
+import belt.core.OutputEnd;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,8 +31,12 @@ public final class Connection implements AutoCloseable {
         }
 
         public boolean reusable() {
-            boolean framed = headers.containsKey("content-length") || chunked();
-            return framed && !header("connection").equalsIgnoreCase("close");
+            return framed() && !header("connection").equalsIgnoreCase("close");
+        }
+
+        /// Whether the end of the body can be distinguished from a lost connection.
+        public boolean framed() {
+            return headers.containsKey("content-length") || chunked();
         }
 
         boolean chunked() {
@@ -165,17 +170,17 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /// Removes the read timeout for the body.
+    /// Removes the read timeout for the body. Probes detect a lost connection instead.
     public void waitForEver() throws IOException {
         link.limitReads(Duration.ZERO);
+        link.keepAlive(Duration.ofSeconds(30));
     }
 
     /// The byte stream that follows a response with status 101.
-    public TcpTunnel upgraded() throws IOException {
+    public TcpTunnel upgraded(Answer answer) throws IOException {
         patience = null;
         waitForEver();
-        link.keepAlive(Duration.ofSeconds(30));
-        return new TcpTunnel(in, link);
+        return new TcpTunnel(in, link, !answer.header(OutputEnd.HEADER).isEmpty());
     }
 
     private Answer answer(String method) throws IOException {

@@ -145,7 +145,8 @@ public final class OpenSslSession implements TlsSession {
             return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
-        /// Like the JDK, treats a missing `close_notify` as the end of the input. HTTP's framing detects truncated responses.
+        /// Like the JDK, treats a missing `close_notify` as the end of the input. Callers detect truncation by HTTP's framing, or by
+        /// {@link belt.core.OutputEnd}.
         @Override
         public synchronized int read(byte[] bytes, int offset, int length) throws IOException {
             Objects.checkFromIndexSize(offset, length, bytes.length);

@@ -96,7 +96,12 @@ public final class DaemonLogs implements LogSource {
                         .start();
         try (var out = process.getInputStream()) {
             out.transferTo(to);
-            process.waitFor();
+            int code = process.waitFor();
+            if (code != 0) {
+                throw new BeltException.OperationFailed(
+                        DaemonProblem.STATE,
+                        "reading the log of " + unit + " failed with exit code " + code);
+            }
         } finally {
             process.destroy();
         }

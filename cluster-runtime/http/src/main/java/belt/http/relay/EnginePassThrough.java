@@ -42,7 +42,7 @@ public final class EnginePassThrough implements ApiHandler {
                 request.body() == null && read != null ? ByteBuffer.wrap(read) : request.body();
         Relay relay = new Relay(exchange, new FromEngine(engine), target, body);
         StreamType.of(exchange, engine, known).ifPresent(relay::called);
-        relay.run();
+        relay.confirmingEnd().run();
     }
 
     private record FromEngine(Engine engine) implements Relay.Dialer {

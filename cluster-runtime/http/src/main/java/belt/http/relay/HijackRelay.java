@@ -1,7 +1,10 @@
 package belt.http.relay;
 
+import belt.core.OutputEnd;
 import java.io.IOException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -22,6 +25,17 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
     private static final Logger LOG = LoggerFactory.getLogger(HijackRelay.class);
     private static final int BUFFER_BYTES = 32_768;
 
+    /// What the connection carries.
+    enum Content {
+        /// Any protocol, which has to detect truncation itself.
+        BYTES,
+        /// The streams of a process. A TCP connection that closes before the end of the output is reset, so that Docker's clients fail.
+        PROCESS,
+        /// As {@link #PROCESS}, followed by the frame of {@link OutputEnd}.
+        CONFIRMED_PROCESS
+    }
+
+    private final Content content;
     private final Upstream engine;
     private final ByteBuffer early;
     private final AtomicInteger openDirections = new AtomicInteger(2);
@@ -31,8 +45,14 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
     private @Nullable ByteBuffer behindHead;
 
     /// @param early data that the engine sent after its response head
-    HijackRelay(EndPoint client, Executor executor, Upstream engine, ByteBuffer early) {
+    HijackRelay(
+            EndPoint client,
+            Executor executor,
+            Upstream engine,
+            ByteBuffer early,
+            Content content) {
         super(client, executor);
+        this.content = content;
         this.engine = engine;
         this.early = early;
     }
@@ -48,6 +68,7 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
     public void onOpen() {
         super.onOpen();
         getEndPoint().setIdleTimeout(0);
+        resetOnClose(true);
         Thread.ofVirtual().name("hijack-in").start(this::copyIn);
         Thread.ofVirtual().name("hijack-out").start(this::copyOut);
     }
@@ -73,22 +94,60 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
         }
     }
 
+    /// Jetty also calls this when the server stops. Closing the TLS layer would send `close_notify`, which signals a regular end.
+    @Override
+    public void close() {
+        if (content != Content.BYTES && !outputEnded) {
+            transport().close();
+        }
+        super.close();
+    }
+
+    private EndPoint transport() {
+        return getEndPoint() instanceof EndPoint.Wrapper tls ? tls.unwrap() : getEndPoint();
+    }
+
+    /// The kernel applies this even if beltd is killed. Unix sockets ignore it.
+    private void resetOnClose(boolean reset) {
+        if (content != Content.BYTES
+                && transport().getTransport() instanceof SocketChannel channel) {
+            try {
+                channel.setOption(StandardSocketOptions.SO_LINGER, reset ? 0 : -1);
+            } catch (IOException e) {
+                LOG.debug("hijacked stream is closed already", e);
+            }
+        }
+    }
+
     private void copyIn() {
         try {
-            if (behindHead != null) {
-                engine.write(behindHead);
-            }
+            boolean accepted = behindHead == null || passOn(behindHead);
             ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
             while (fill(buffer)) {
-                engine.write(buffer);
+                accepted = accepted && passOn(buffer);
             }
-            engine.shutdownOutput();
+            if (accepted) {
+                engine.shutdownOutput();
+            }
             end(null);
         } catch (IOException e) {
             end(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             end(e);
+        }
+    }
+
+    /// @return false if the process takes no more input. The rest of its output must still reach the client
+    private boolean passOn(ByteBuffer input) throws IOException {
+        try {
+            engine.write(input);
+            return true;
+        } catch (IOException e) {
+            if (content == Content.BYTES) {
+                throw e;
+            }
+            return false;
         }
     }
 
@@ -137,6 +196,10 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
                 buffer.flip();
                 write(buffer);
             }
+            if (content == Content.CONFIRMED_PROCESS) {
+                write(ByteBuffer.allocate(8).put(0, OutputEnd.STREAM));
+            }
+            resetOnClose(false);
             outputEnded = true;
             getEndPoint().shutdownOutput();
             end(null);

@@ -1,5 +1,6 @@
 package belt.http.relay;
 
+import belt.core.OutputEnd;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class Relay {
     private final RequestBody body;
     private final boolean repeatable;
     private volatile boolean clientGone;
+    private boolean confirmsEnd;
     private @Nullable String streamType;
     private @Nullable BooleanSupplier expected;
 
@@ -75,6 +77,12 @@ final class Relay {
     /// Overrides the Content-Type of a streamed response.
     void called(String type) {
         streamType = type;
+    }
+
+    /// Confirms the end of a hijacked stream if the client asks for it. Only the relay next to the engine can.
+    Relay confirmingEnd() {
+        confirmsEnd = exchange.header(OutputEnd.HEADER) != null;
+        return this;
     }
 
     /// Waits for the head of the response only while the condition holds. A request that can be repeated then ends with
@@ -168,7 +176,7 @@ final class Relay {
         exchange.response().setStatus(response.status());
         copyHeaders(response);
         if (response.field(HttpHeader.CONTENT_LENGTH) == null && response.status() >= 200) {
-            exchange.write(null); // sends the head even if the log is silent
+            exchange.beginChunks(); // sends the head even if the log is silent
         }
         response.readBody(exchange::write);
         body.stop();
@@ -217,6 +225,9 @@ final class Relay {
         Request request = exchange.request();
         exchange.response().setStatus(response.status());
         copyHeaders(response); // a WebSocket client needs Sec-WebSocket-Accept
+        if (confirmsEnd) {
+            exchange.with(OutputEnd.HEADER, "1");
+        }
         if (response.status() == 101) {
             String protocol = response.field(HttpHeader.UPGRADE);
             exchange.with("Upgrade", protocol == null ? "tcp" : protocol)
@@ -233,7 +244,10 @@ final class Relay {
                         connection.getConnection().getEndPoint(),
                         connection.getConnector().getExecutor(),
                         upstream,
-                        early));
+                        early,
+                        confirmsEnd
+                                ? HijackRelay.Content.CONFIRMED_PROCESS
+                                : HijackRelay.Content.PROCESS));
         exchange.finish();
     }
 }

@@ -24,7 +24,8 @@ public final class SocketRelay {
                                     client,
                                     connection.getConnector().getExecutor(),
                                     new TcpUpstream(socket, socket),
-                                    ByteBuffer.allocate(0)));
+                                    ByteBuffer.allocate(0),
+                                    HijackRelay.Content.BYTES));
         } catch (IOException e) {
             socket.close();
             throw e;

@@ -1,6 +1,7 @@
 package belt.http.relay;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -28,7 +29,13 @@ final class UnixUpstream implements Upstream {
 
     @Override
     public int read(ByteBuffer into) throws IOException {
-        return channel.read(into);
+        try {
+            return channel.read(into);
+        } catch (SocketException _) {
+            // The peer closed with unread input. Unlike TCP, a Unix socket reports that after all
+            // data.
+            return -1;
+        }
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -248,7 +250,7 @@ public final class Exchange {
         mayBeSilent();
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
-        write(null);
+        beginChunks();
         return new OutputStream() {
             @Override
             public void write(int oneByte) throws IOException {
@@ -262,6 +264,17 @@ public final class Exchange {
                 }
             }
         };
+    }
+
+    /// Sends the head of a body of unknown length. For a connection that is not reused, Jetty would omit the chunks, and a truncated body
+    /// would look complete.
+    public void beginChunks() throws IOException {
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1
+                && !HttpStatus.hasNoBody(status())
+                && !method().equals("HEAD")) {
+            response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, "chunked");
+        }
+        write(null);
     }
 
     /// Writes a part of the body and waits until it is sent; null sends the head alone.
