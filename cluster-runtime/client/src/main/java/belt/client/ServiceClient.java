@@ -12,6 +12,7 @@ import belt.core.Secret;
 import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
+import belt.model.image.LoginMatch;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// The cluster's services.
 public final class ServiceClient {
@@ -134,6 +136,39 @@ public final class ServiceClient {
             api.send("POST", servicePath(seen), body, registryAuth(login));
             return seen;
         });
+    }
+
+    /// Compares a login with the one that a service has, without sending it.
+    ///
+    /// @return empty if the leader is too old, or the service is gone
+    public Optional<LoginMatch> compareLogin(ServiceSummary service, Secret login) {
+        String header = registryAuth(Secret.of(LoginMatch.fingerprint(login)));
+        try {
+            String match =
+                    api.object(
+                                    api.send("GET", loginPath(service), ApiRequests.NOTHING, header)
+                                            .body())
+                            .text("Match");
+            return Stream.of(LoginMatch.values())
+                    .filter(each -> each.name().equals(match))
+                    .findFirst();
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Replaces a service's registry login without updating the service.
+    public void storeLogin(ServiceSummary service, Secret login) {
+        retried(() ->
+                api.send(
+                        "POST",
+                        loginPath(service) + "?version=" + require(service.id()).version(),
+                        ApiRequests.NOTHING,
+                        registryAuth(login)));
+    }
+
+    private static String loginPath(ServiceSummary service) {
+        return "/belt/v1/services/" + word(service.id()) + "/login";
     }
 
     /// Undoes a recorded change of a service, including settings that this version does not know.

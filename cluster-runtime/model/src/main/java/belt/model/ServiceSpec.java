@@ -2,6 +2,7 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
+import belt.model.image.ImageName;
 import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
@@ -229,7 +230,18 @@ public record ServiceSpec(
 
     /// This spec as a rollback restores it: if it is scaled by load, today's load counts and not that of its time.
     public ServiceSpec restoredOver(ServiceSpec present) {
-        return replicas() == 0 || present.replicas() == 0 ? this : withBounded(present.replicas());
+        return (replicas() == 0 || present.replicas() == 0 ? this : withBounded(present.replicas()))
+                .withLoginOf(present);
+    }
+
+    /// This earlier spec with the service's current login, if both pull from the same repository. Its own login may have expired.
+    public ServiceSpec withLoginOf(ServiceSpec present) {
+        return present.registryAuth != null
+                        && !present.registryAuth.equals(registryAuth)
+                        && ImageName.repository(image())
+                                .equals(ImageName.repository(present.image()))
+                ? withRegistryAuth(present.registryAuth)
+                : this;
     }
 
     private ServiceSpec withBounded(long replicas) {

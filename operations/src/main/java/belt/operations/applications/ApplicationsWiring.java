@@ -47,8 +47,8 @@ public final class ApplicationsWiring {
     }
 
     /// @param logins registry credentials, by image
-    public StackPlanner stackPlanner(Map<String, Secret> logins) {
-        return new StackPlanner(context.out(), new Images(context.out(), logins));
+    public StackPlanner stackPlanner(Map<String, Secret> logins, Images.LoginScope scope) {
+        return new StackPlanner(context.out(), images(logins, scope));
     }
 
     /// @param logins registry credentials, by image
@@ -62,9 +62,13 @@ public final class ApplicationsWiring {
                 context.out(),
                 context.interrupts(),
                 convergence(),
-                new Images(context.out(), logins, scope),
+                images(logins, scope),
                 imageDelivery(),
-                imageBuilds(logins));
+                imageBuilds(scope == Images.LoginScope.STORED ? Map.of() : logins));
+    }
+
+    private Images images(Map<String, Secret> logins, Images.LoginScope scope) {
+        return new Images(context.out(), logins, scope, context.environment().clock());
     }
 
     /// For images that need no credentials.

@@ -92,13 +92,18 @@ public final class ComposePart {
             logins = RegistryLogins.of(environment, spec.get());
         } else if (project.isPresent()) {
             logins = RegistryLogins.available(environment, spec.orElseThrow(), out::warnOnce);
+        } else if (spec.isPresent()) {
+            logins = RegistryLogins.available(environment, spec.get(), out::detail);
         }
+        Images.LoginScope unasked =
+                project.isPresent() ? Images.LoginScope.PRIVATE : Images.LoginScope.STORED;
+        Images.LoginScope scope = registryAuth ? Images.LoginScope.ALL : unasked;
         return new ComposePart(
                 file,
                 spec,
-                new StackPlanner(out, new Images(out, logins)),
+                new StackPlanner(out, new Images(out, logins, scope, environment.clock())),
                 logins,
-                registryAuth ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE,
+                scope,
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 

@@ -66,8 +66,7 @@ final class ComposeUp implements Command {
                 call.arguments().isEmpty()
                         ? spec.services().keySet()
                         : ProjectOptions.scoped(spec.name(), call.arguments());
-        Set<String> services =
-                call.has(deploy.noDeps) ? named : deployment.project().withDependencies(named);
+        Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
         StackPlan plan = deployment.project().select(services);
         Instant start = call.io().clock().instant();
         return deployment.execute(

@@ -18,10 +18,12 @@ import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Risks;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +33,8 @@ final class DeployOptions {
     private enum Pull {
         ALWAYS,
         MISSING,
-        NEVER
+        NEVER,
+        POLICY
     }
 
     final Opt<Boolean> noDeps = Opt.flag("--no-deps").help("do not start dependencies");
@@ -39,8 +42,8 @@ final class DeployOptions {
             Opt.flag("--build").help("build images whose sources have changed (the default)");
     private final Opt<Pull> pull =
             Opt.of("--pull", "WHEN", text -> Globals.choice(Pull.values(), text))
-                    .orElse(Pull.MISSING)
-                    .help("when to pull images: always, missing or never");
+                    .orElse(Pull.POLICY)
+                    .help("when to pull images: always, missing or never; overrides pull_policy");
     private final Opt<Boolean> quietPull = Opt.flag("--quiet-pull").hide();
     private final Opt<Boolean> removeOrphans =
             Opt.flag("--remove-orphans").help("remove services that the files do not define");
@@ -111,13 +114,10 @@ final class DeployOptions {
                         ? RegistryLogins.of(call.io().environment(), spec)
                         : RegistryLogins.available(
                                 call.io().environment(), spec, call.out()::warnOnce);
+        Images.LoginScope scope =
+                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE;
         var options =
                 new ProjectPlan.Options(
-                        switch (call.get(pull)) {
-                            case ALWAYS -> Images.Resolve.ALWAYS;
-                            case MISSING -> Images.Resolve.CHANGED;
-                            case NEVER -> Images.Resolve.NEVER;
-                        },
                         recreate
                                 ? ProjectOptions.scoped(
                                         spec.name(),
@@ -128,8 +128,8 @@ final class DeployOptions {
         ProjectPlan plan =
                 ProjectPlan.of(
                         manager,
-                        new ApplicationsWiring(call.invocation()).stackPlanner(logins),
-                        spec,
+                        new ApplicationsWiring(call.invocation()).stackPlanner(logins, scope),
+                        spec.withPulls(pulls(call, spec, targets)),
                         live,
                         options);
         if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
@@ -142,9 +142,29 @@ final class DeployOptions {
                                                     .toList())
                                     + "; --remove-orphans removes them");
         }
-        return new Deployment(
-                plan,
-                logins,
-                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE);
+        return new Deployment(plan, logins, scope);
+    }
+
+    /// The policies of the selected services. The registries of the others must not fail the command.
+    private Map<String, PullPolicy> pulls(Call call, StackSpec spec, List<String> targets) {
+        Set<String> named =
+                targets.isEmpty()
+                        ? spec.services().keySet()
+                        : ProjectOptions.scoped(spec.name(), targets);
+        Set<String> selected = call.has(noDeps) ? named : spec.withDependencies(named);
+        var pulls = new HashMap<String, PullPolicy>();
+        for (String service : spec.services().keySet()) {
+            pulls.put(
+                    service,
+                    !selected.contains(service)
+                            ? PullPolicy.Fixed.NEVER
+                            : switch (call.get(pull)) {
+                                case ALWAYS -> PullPolicy.Fixed.ALWAYS;
+                                case MISSING -> PullPolicy.Fixed.MISSING;
+                                case NEVER -> PullPolicy.Fixed.NEVER;
+                                case POLICY -> spec.source().pull(service);
+                            });
+        }
+        return pulls;
     }
 }

@@ -84,7 +84,10 @@ public final class StackDeploy implements Command {
         Map<String, Secret> logins =
                 call.has(registryAuth)
                         ? RegistryLogins.of(call.io().environment(), read)
-                        : Map.of();
+                        : RegistryLogins.available(
+                                call.io().environment(), read, call.out()::detail);
+        Images.LoginScope scope =
+                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.STORED;
         var applications = new ApplicationsWiring(call.invocation());
         var options =
                 new StackPlanner.Options(
@@ -92,10 +95,10 @@ public final class StackDeploy implements Command {
                         call.get(resolve));
         StackPlan whole =
                 applications
-                        .stackPlanner(logins)
+                        .stackPlanner(logins, scope)
                         .plan(manager, read, LiveStack.of(manager), options);
         StackPlan plan = call.has(detach) ? whole.detached() : whole;
-        StackRun run = applications.stackRun(logins);
+        StackRun run = applications.stackRun(logins, scope);
         if (call.has(backupsOnly)) {
             return deployBackups(call, run, plan.backupsOnly().requireWithinTaskLimit(manager));
         }

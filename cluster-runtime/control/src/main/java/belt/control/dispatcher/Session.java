@@ -83,7 +83,12 @@ final class Session {
         if (stored == null) {
             return; // its removal is pending
         }
-        ServiceSpec spec = withClusterDefaults(stored, view.cluster());
+        ServiceSpec spec =
+                withClusterDefaults(
+                        view.service(task.serviceId())
+                                .map(service -> stored.withLoginOf(service.spec()))
+                                .orElse(stored),
+                        view.cluster());
         // credentials and the cluster's defaults change without a new version
         if (!spec.equals(sentSpecs.put(new SpecKey(task.serviceId(), task.specVersion()), spec))) {
             specs.add(new TaskMessage.SpecDelivery(task.serviceId(), task.specVersion(), spec));

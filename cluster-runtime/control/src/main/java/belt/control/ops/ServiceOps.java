@@ -3,6 +3,7 @@ package belt.control.ops;
 import belt.control.orchestrator.SpecRules;
 import belt.control.update.UpdateTexts;
 import belt.core.RandomId;
+import belt.core.Secret;
 import belt.model.ContainerFeatures;
 import belt.model.Meta;
 import belt.model.Node;
@@ -184,6 +185,13 @@ public final class ServiceOps {
         return status != null
                 && (status.state() == UpdateStatus.State.UPDATING
                         || status.state() == UpdateStatus.State.ROLLBACK_STARTED);
+    }
+
+    /// Replaces a service's registry login. Its tasks, its update and its previous spec are not affected.
+    ///
+    /// @param version the version that the caller saw
+    public void storeLogin(ServiceId id, long version, Secret login) {
+        change(id, version, false, (_, before) -> before.withRegistryAuth(login));
     }
 
     /// Restores the previous spec.

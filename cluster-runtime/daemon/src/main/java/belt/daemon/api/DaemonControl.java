@@ -20,6 +20,7 @@ import belt.control.scheduler.Rebalancing;
 import belt.control.slot.DirtyCheck;
 import belt.control.slot.TaskMoves;
 import belt.core.Bytes;
+import belt.core.Secret;
 import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.RaftAdapter;
@@ -112,6 +113,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void rollbackService(ServiceId id, long version) {
         services.rollback(id, version);
+    }
+
+    @Override
+    public void storeServiceLogin(ServiceId id, long version, Secret login) {
+        services.storeLogin(id, version, login);
     }
 
     @Override

@@ -2,6 +2,8 @@ package belt.model.image;
 
 /// Names of images as the docker client sends them.
 public final class ImageName {
+    public static final String DOCKER_HUB = "https://index.docker.io/v1/";
+
     private ImageName() {}
 
     /// Without Docker Hub's prefixes, and with a tag: `docker.io/library/nginx` → `nginx:latest`. A digest is enough.
@@ -27,7 +29,12 @@ public final class ImageName {
         String first = slash < 0 ? "" : image.substring(0, slash);
         boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
         return !host || first.equals("docker.io") || first.equals("index.docker.io")
-                ? "https://index.docker.io/v1/"
+                ? DOCKER_HUB
                 : first;
+    }
+
+    /// The name without its tag and digest.
+    public static String repository(String image) {
+        return tagged(image.replaceFirst("@.*", "")).replaceFirst(":[^:/]*$", "");
     }
 }

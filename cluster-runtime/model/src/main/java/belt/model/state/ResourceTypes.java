@@ -26,6 +26,7 @@ public final class ResourceTypes {
                     GroupStatus.KIND,
                     HostCertificate.KIND,
                     HttpsKeyRotation.KIND,
+                    ImageChecks.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.model.image.BuildRequest;
+import belt.operations.applications.stack.PullPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,12 +19,13 @@ import java.util.TreeMap;
 final class BuildKeys {
     static final String KEY = "build";
 
-    private static final String POLICY = "pull_policy";
+    static final String POLICY = "pull_policy";
+    static final String REFRESH = "pull_refresh_after";
     private static final String PLATFORM = "platform";
     private static final String CONTEXT = "context";
 
     /// Kept until it is known whether the service is built.
-    static final List<String> PENDING = List.of(KEY, POLICY, PLATFORM);
+    static final List<String> PENDING = List.of(KEY, POLICY, REFRESH, PLATFORM);
 
     /// Beside the keys of a build as it is read: its first mistake, and its file's folder.
     private static final String MISTAKE = "/mistake";
@@ -213,9 +215,15 @@ final class BuildKeys {
     }
 
     /// For a service that is not built.
-    static void ignore(Map<String, Object> service, Findings findings) {
-        PENDING.stream()
-                .filter(key -> service.remove(key) != null)
-                .forEach(findings.ignored()::add);
+    static void ignore(Map<String, Object> service, Tool tool, Findings findings) {
+        (tool == Tool.COMPOSE ? List.of(KEY, PLATFORM) : PENDING)
+                .stream()
+                        .filter(key -> service.remove(key) != null)
+                        .forEach(findings.ignored()::add);
+    }
+
+    /// @return empty if the policy is invalid
+    static Optional<PullPolicy> findPolicy(JsonObject service) {
+        return PullPolicy.parse(service.text(POLICY), service.text(REFRESH));
     }
 }

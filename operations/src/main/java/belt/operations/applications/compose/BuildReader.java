@@ -40,7 +40,7 @@ final class BuildReader {
             Map<String, Object> keys = Layer.copy(service.members());
             JsonObject build = built.get(name);
             if (build == null) {
-                BuildKeys.ignore(keys, project.findings());
+                BuildKeys.ignore(keys, compose.tool(), project.findings());
             } else {
                 BuildKeys.PENDING.forEach(keys::remove);
                 keys.put(BuildKeys.KEY, build.members());

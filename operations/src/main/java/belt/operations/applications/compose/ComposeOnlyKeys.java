@@ -147,9 +147,13 @@ final class ComposeOnlyKeys {
         checkNamespace(service, "ipc", ContainerSpec.IPC_MODES);
         SecurityOptions.check(service);
         constrainPlatform(service);
-        if (keys.has("pull_policy") && !keys.has(BuildKeys.KEY)) {
-            service.ignore("pull_policy", "a deployment resolves each image once for all nodes");
-            keys.remove("pull_policy");
+        if (BuildKeys.findPolicy(keys).isEmpty()) {
+            service.reject(
+                    BuildKeys.POLICY,
+                    "'"
+                            + (keys.text(BuildKeys.POLICY) + " " + keys.text(BuildKeys.REFRESH))
+                                    .strip()
+                            + "' is not a known policy; use always, missing, never, build, daily, weekly, or an interval such as every_12h");
         }
     }
 

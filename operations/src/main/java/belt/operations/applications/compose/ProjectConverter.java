@@ -14,6 +14,7 @@ import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
 import belt.operations.applications.stack.ProjectPorts;
+import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.file.FileProblem;
@@ -39,6 +40,7 @@ public final class ProjectConverter {
     private final Map<String, List<Dependency>> dependencies = new HashMap<>();
     private final Map<String, ServiceBuild> builds = new LinkedHashMap<>();
 
+    private final Map<String, PullPolicy> pulls = new HashMap<>();
     private final Set<ObjectName> external = new LinkedHashSet<>();
 
     private final List<String> notices = new ArrayList<>();
@@ -91,6 +93,7 @@ public final class ProjectConverter {
                         places,
                         dependencies,
                         builds,
+                        pulls,
                         binds(),
                         external,
                         volumes.optedOut(),
@@ -161,6 +164,7 @@ public final class ProjectConverter {
         }
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
         dependencies.put(name, converter.dependencies());
+        BuildKeys.findPolicy(service).ifPresent(policy -> pulls.put(name, policy));
 
         converter.networkKeys().forEach(this::addNetwork);
         services.put(name, ProjectPorts.closeIfInternal(spec, this::isInternal, notices::add));

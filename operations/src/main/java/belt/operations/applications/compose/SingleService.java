@@ -39,7 +39,7 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
                         findings);
         var meaning = new ServiceMeaning(project);
         Map<String, Object> read = new ServiceReader(project).read(name, part);
-        BuildKeys.ignore(read, findings);
+        BuildKeys.ignore(read, Tool.STACK, findings);
         JsonObject service = JsonObject.of(meaning.finished(meaning.of(read)));
         ComposeOnlyKeys.remove(LocatedService.extract(name, service, new KeyReport()), findings);
         if (service.text("restart").equals("no")) {

@@ -33,7 +33,8 @@ public final class ImageInspector {
     private static final int MAX_SEARCHED = 20;
 
     /// @param running the ids of the nodes that run the service now, and will probably need the image anyway
-    public record Request(ServiceSpec spec, Secret login, Set<String> running) {}
+    /// @param pull false if a node must already have the image
+    public record Request(ServiceSpec spec, Secret login, Set<String> running, boolean pull) {}
 
     private final Apis apis;
     private final Cancellation cancellation;
@@ -79,15 +80,15 @@ public final class ImageInspector {
         var attempts = new ArrayList<Attempt>();
         if (ClusterImage.find(image).isEmpty()) {
             List<Supplier<ClusterClient>> candidates = candidates(request, nodes);
-            if (!ImageName.pinned(image)) {
+            if (!ImageName.pinned(image) || !request.pull()) {
                 // it may be in no registry
                 candidates.forEach(node -> attempts.add(new Attempt(node, false)));
             }
             candidates.stream()
-                    .limit(MAX_PULLS)
+                    .limit(request.pull() ? MAX_PULLS : 0)
                     .forEach(node -> attempts.add(new Attempt(node, true)));
         }
-        attempts.add(new Attempt(() -> manager, true));
+        attempts.add(new Attempt(() -> manager, request.pull()));
         var reasons = new LinkedHashSet<String>();
         for (Attempt attempt : attempts) {
             try {
@@ -109,7 +110,10 @@ public final class ImageInspector {
         throw new BeltException.OperationFailed(
                         ImageProblem.NOT_PULLED,
                         "cannot get image " + image + " for service " + request.spec().name())
-                .withDetail(String.join("\n", reasons));
+                .withDetail(
+                        request.pull()
+                                ? String.join("\n", reasons)
+                                : "no node has it, and the pull policy forbids pulling it; use --pull missing");
     }
 
     /// The nodes that are most likely to run the service come first.

@@ -13,7 +13,9 @@ public enum ImageProblem implements ProblemCode {
     NEEDS_BUILDKIT("image.needs-buildkit", "Add a node with Docker Engine 23 or newer and buildx"),
     OLD_NODE("image.old-node", "Upgrade the nodes with belt upgrade"),
     NOT_STORED("image.not-stored", "Fix the reported problem, then run the command again"),
-    NOT_PULLED("image.not-pulled", "Check the image's name; for a private image, run docker login"),
+    NOT_PULLED(
+            "image.not-pulled",
+            "Check the image's name; for a private image or a rate limit, run docker login and add --with-registry-auth"),
     IN_USE("image.in-use", "Update or remove the services that use the image first"),
     UNKNOWN("image.unknown", "List the cluster's images with belt image ls");
 

@@ -11,10 +11,8 @@ import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,11 +26,7 @@ public record ProjectPlan(
         StackSpec spec, LiveStack live, StackPlan whole, List<ServiceSummary> orphans) {
     /// @param recreated the names of the services that get new containers even if nothing has changed
     /// @param inactive the names of the services whose profiles are not enabled
-    public record Options(
-            Images.Resolve resolve,
-            Set<String> recreated,
-            Set<String> inactive,
-            boolean removeOrphans) {}
+    public record Options(Set<String> recreated, Set<String> inactive, boolean removeOrphans) {}
 
     /// As with Compose, containers that have exited are started again.
     public static ProjectPlan of(
@@ -68,7 +62,7 @@ public record ProjectPlan(
                         live,
                         new StackPlanner.Options(
                                 StackPlan.Leftovers.KEEP,
-                                options.resolve(),
+                                Images.Resolve.CHANGED,
                                 List.of(),
                                 removed::contains));
         var steps = new ArrayList<>(planned.steps());
@@ -91,20 +85,6 @@ public record ProjectPlan(
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
     }
 
-    /// These services and all that they depend on, dependencies first.
-    public Set<String> withDependencies(Collection<String> services) {
-        var all = new LinkedHashSet<String>();
-        services.forEach(service -> collect(service, all));
-        return all;
-    }
-
-    private void collect(String service, Set<String> all) {
-        if (!all.contains(service)) {
-            spec.dependencies(service).forEach(each -> collect(each.service(), all));
-            all.add(service);
-        }
-    }
-
     /// The steps that deploy these services and leave the others as they are.
     public StackPlan select(Set<String> services) {
         return services.equals(spec.services().keySet())
@@ -114,7 +94,8 @@ public record ProjectPlan(
 
     /// The steps that start a one-off container, and the dependencies of its service. The service itself stays as it is.
     public StackPlan oneOff(String service, OneOff oneOff, boolean dependencies) {
-        Set<String> built = dependencies ? withDependencies(List.of(service)) : Set.of(service);
+        Set<String> built =
+                dependencies ? spec.withDependencies(List.of(service)) : Set.of(service);
         var deployed = new HashSet<>(built);
         deployed.remove(service);
         var steps = new ArrayList<>(steps(deployed, built));
@@ -133,6 +114,13 @@ public record ProjectPlan(
                         .findFirst()
                         .orElseThrow();
         steps.add(new StackStep.CreateService(oneOff.from(resolved)));
+        steps.replaceAll(step ->
+                step instanceof StackStep.InspectImages(Set<String> notPulled)
+                                && notPulled.contains(service)
+                        ? new StackStep.InspectImages(
+                                Stream.concat(notPulled.stream(), Stream.of(oneOff.name()))
+                                        .collect(Collectors.toSet()))
+                        : step);
         return new StackPlan(spec.name(), steps);
     }
 
@@ -146,6 +134,8 @@ public record ProjectPlan(
                 .filter(step ->
                         switch (step) {
                             case StackStep.Keep _ -> false;
+                            case StackStep.RecordImageCheck check ->
+                                    deployed.contains(check.service());
                             case StackStep.BuildImage build ->
                                     images.contains(build.build().image());
                             case StackStep.Await wait ->

@@ -10,20 +10,27 @@ import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.model.state.ImageChecks;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Resolves the images of a stack's services to the registries' current digests, so that all nodes run the same. A
 /// service whose image is written as before keeps its digest where no registry is asked or none answers.
 public final class Images {
-    /// When a registry is asked.
+    /// When a registry is asked for the services that have the default {@link PullPolicy}.
     public enum Resolve {
         ALWAYS,
         CHANGED,
@@ -33,67 +40,91 @@ public final class Images {
     /// The images for which the cluster stores the operator's login.
     public enum LoginScope {
         ALL,
-        PRIVATE
+        PRIVATE,
+        /// Only those for which it already has a login of the same user.
+        STORED
     }
 
     private final Reporter out;
-    private final Map<String, Secret> logins;
-    private final LoginScope scope;
-    private final Map<String, Boolean> publicImages = new HashMap<>();
+    private final ServiceLogins logins;
+    private final InstantSource clock;
 
     /// @param logins by image, for registries that require one
-    public Images(Reporter out, Map<String, Secret> logins) {
-        this(out, logins, LoginScope.ALL);
-    }
-
-    public Images(Reporter out, Map<String, Secret> logins, LoginScope scope) {
-        this.scope = scope;
+    public Images(Reporter out, Map<String, Secret> logins, LoginScope scope, InstantSource clock) {
         this.out = out;
-        this.logins = Map.copyOf(logins);
+        this.logins = new ServiceLogins(out, logins, scope);
+        this.clock = clock;
     }
 
-    /// The credentials with which nodes pull a service's image; empty if there are none.
-    Secret login(ClusterClient manager, ServiceSpec spec) {
-        String image = ImageName.tagged(StackSpec.writtenImage(spec));
-        if (scope == LoginScope.PRIVATE && logins.containsKey(image)) {
-            if (publicImages.computeIfAbsent(image, _ -> isPublic(manager, image))) {
-                return Secret.of("");
+    ServiceLogins logins() {
+        return logins;
+    }
+
+    /// The steps for the services with a periodic policy whose images have to be checked now.
+    List<StackStep.RecordImageCheck> dueChecks(
+            ClusterClient manager, StackSpec stack, LiveStack live) {
+        List<StackStep.RecordImageCheck> all = checks(stack);
+        if (all.isEmpty()) {
+            return all;
+        }
+        ImageChecks done =
+                manager.resources()
+                        .find(ImageChecks.KIND, ImageChecks.NAME)
+                        .orElse(ImageChecks.NONE);
+        return all.stream()
+                .filter(check ->
+                        done.isDue(check.service(), check.interval(), clock.instant())
+                                || findUnchanged(
+                                                live,
+                                                Objects.requireNonNull(
+                                                        stack.services().get(check.service())))
+                                        .isEmpty())
+                .toList();
+    }
+
+    static List<StackStep.RecordImageCheck> checks(StackSpec stack) {
+        var checks = new ArrayList<StackStep.RecordImageCheck>();
+        for (String service : stack.services().keySet()) {
+            if (stack.source().pull(service) instanceof PullPolicy.Periodic(Duration interval)) {
+                checks.add(new StackStep.RecordImageCheck(service, interval));
             }
-            out.warnOnce(
-                    "the cluster stores your login for "
-                            + ImageName.registry(image)
-                            + ", so that nodes can pull "
-                            + image);
         }
-        return login(image);
+        return checks;
     }
 
-    private static boolean isPublic(ClusterClient manager, String image) {
-        if (!image.contains("/")) {
-            return true; // an official image of Docker Hub, or one that only the nodes have
+    /// Older managers cannot store the time, so every deployment checks.
+    void recordCheck(ClusterClient manager, String service, Duration interval) {
+        if (manager.resources().supports(ImageChecks.KIND)) {
+            manager.resources()
+                    .change(
+                            ImageChecks.KIND,
+                            ImageChecks.NAME,
+                            stored ->
+                                    Optional.of(
+                                            stored.orElse(ImageChecks.NONE)
+                                                    .with(service, interval, clock.instant())));
         }
-        try {
-            manager.images().distribution(image, Secret.of(""));
-            return true;
-        } catch (BeltException _) {
-            return false;
-        }
-    }
-
-    private Secret login(String image) {
-        return logins.getOrDefault(image, Secret.of(""));
     }
 
     /// The stack with its images resolved, except those that it builds. Changes nothing.
-    StackSpec resolve(ClusterClient manager, StackSpec stack, LiveStack live, Resolve when)
+    StackSpec resolve(
+            ClusterClient manager,
+            StackSpec stack,
+            LiveStack live,
+            Resolve when,
+            List<StackStep.RecordImageCheck> due)
             throws InterruptedException {
-        Map<String, PinnedImage> known = lookUp(manager, stack, live, when);
+        Map<String, PinnedImage> known = lookUp(manager, stack, live, when, due);
         return stack.mapServices(spec -> {
             PinnedImage image = known.get(spec.image());
             if (image != null) {
                 return image.applyTo(spec);
             }
             return findUnchanged(live, spec)
+                    .or(() ->
+                            forbidsPull(stack, spec)
+                                    ? findWithSameImage(live, spec)
+                                    : Optional.empty())
                     .filter(_ -> !isBuilt(stack, spec))
                     .map(before ->
                             PinnedImage.withImage(
@@ -103,39 +134,71 @@ public final class Images {
     }
 
     /// @return the images whose digests were found, by name
+    /// @throws BeltException.OperationFailed if a registry does not deliver an image whose policy demands a pull
     Map<String, PinnedImage> lookUp(
-            ClusterClient manager, StackSpec stack, LiveStack live, Resolve when)
+            ClusterClient manager,
+            StackSpec stack,
+            LiveStack live,
+            Resolve when,
+            List<StackStep.RecordImageCheck> due)
             throws InterruptedException {
         var requested = new TreeSet<String>();
+        var demanded = new HashSet<String>();
         var unknown = new TreeSet<String>();
+        var pinnedBefore = new HashSet<String>();
         for (ServiceSpec spec : stack.services().values()) {
             String image = spec.image();
-            boolean changed = findUnchanged(live, spec).isEmpty();
+            PullPolicy policy = stack.source().pull(spec.name());
+            if (policy == PullPolicy.Fixed.NEVER
+                    || ImageName.pinned(image)
+                    || !(isFromRegistry(stack, spec) || isFromCluster(stack, spec))) {
+                continue;
+            }
+            if (policy == PullPolicy.Fixed.ALWAYS
+                    || due.stream().anyMatch(check -> check.service().equals(spec.name()))) {
+                demanded.add(image);
+            }
+            Optional<ServiceSpec> before = findUnchanged(live, spec);
             // the cluster responds immediately for its own images
-            boolean due =
-                    when == Resolve.ALWAYS
-                            || (when == Resolve.CHANGED
-                                    && (changed || ClusterImage.find(image).isPresent()));
-            if (due
-                    && !image.isEmpty()
-                    && !ImageName.pinned(image)
-                    && !HelloSource.makes(image)
-                    && !isBuilt(stack, spec)) {
+            if (demanded.contains(image)
+                    || when == Resolve.ALWAYS
+                    || (when == Resolve.CHANGED
+                            && (before.isEmpty() || isFromCluster(stack, spec)))) {
                 requested.add(image);
-                if (changed) {
+                if (before.isEmpty()) {
                     unknown.add(image);
+                } else if (ImageName.pinned(before.get().image())) {
+                    pinnedBefore.add(image);
                 }
             }
         }
-        Map<String, PinnedImage> known = request(manager, requested);
+        var failures = new TreeMap<String, BeltException>();
+        Map<String, PinnedImage> known = request(manager, requested, failures);
         unknown.removeAll(known.keySet());
-        for (String image : unknown) {
-            if (ClusterImage.find(image).isPresent()) {
+        failures.forEach((image, problem) -> {
+            String reason = String.valueOf(problem.getMessage());
+            if (unknown.contains(image) && ClusterImage.find(image).isPresent()) {
                 throw new BeltException.NotFound(
                                 ImageProblem.UNKNOWN, "the cluster has no image " + image)
                         .withRemedy("belt image ls");
             }
-        }
+            if (demanded.contains(image)) {
+                throw new BeltException.OperationFailed(
+                        ImageProblem.NOT_PULLED, "cannot pull " + image + ": " + reason, problem);
+            }
+            if (pinnedBefore.contains(image)) {
+                out.warnOnce(
+                        "cannot check for a newer "
+                                + image
+                                + ", so its services keep their current image: "
+                                + reason);
+            } else if (problem instanceof BeltException.NotFound) {
+                out.detail(
+                        image + ": " + reason); // usual for an image that was loaded on the nodes
+            } else {
+                out.warnOnce("cannot look up " + image + ": " + reason);
+            }
+        });
         if (!unknown.isEmpty()) {
             out.say(
                     "cannot resolve the digest of "
@@ -143,6 +206,30 @@ public final class Images {
                             + " from a registry: nodes may run different versions of the image");
         }
         return known;
+    }
+
+    static boolean forbidsPull(StackSpec stack, ServiceSpec spec) {
+        return stack.source().pull(spec.name()) == PullPolicy.Fixed.NEVER
+                && isFromRegistry(stack, spec);
+    }
+
+    static boolean isFromRegistry(StackSpec stack, ServiceSpec spec) {
+        return !spec.image().isEmpty()
+                && !HelloSource.makes(spec.image())
+                && !isBuilt(stack, spec)
+                && !isFromCluster(stack, spec);
+    }
+
+    private static boolean isFromCluster(StackSpec stack, ServiceSpec spec) {
+        return ClusterImage.find(spec.image()).isPresent() && !isBuilt(stack, spec);
+    }
+
+    /// Nodes pull by digest, so they do not have another service's image under its tag.
+    private static Optional<ServiceSpec> findWithSameImage(LiveStack live, ServiceSpec spec) {
+        return live.services().stream()
+                .map(ServiceSummary::spec)
+                .filter(other -> other.image().startsWith(spec.image() + "@"))
+                .findFirst();
     }
 
     private static boolean isBuilt(StackSpec stack, ServiceSpec spec) {
@@ -158,14 +245,18 @@ public final class Images {
                                 .equals(before.labels().get(StackSpec.IMAGE_LABEL)));
     }
 
-    private Map<String, PinnedImage> request(ClusterClient manager, Set<String> images)
+    private Map<String, PinnedImage> request(
+            ClusterClient manager, Set<String> images, Map<String, BeltException> failures)
             throws InterruptedException {
         List<Fanout.Job<ImageDistribution>> jobs =
                 images.stream()
                         .map(image ->
                                 new Fanout.Job<>(
                                         image,
-                                        () -> manager.images().distribution(image, login(image))))
+                                        () ->
+                                                manager.images()
+                                                        .distribution(
+                                                                image, logins.forLookup(image))))
                         .toList();
         var found = new HashMap<String, PinnedImage>();
         for (Outcome<ImageDistribution> outcome :
@@ -180,7 +271,7 @@ public final class Images {
                     }
                 }
                 case Outcome.Failed<ImageDistribution>(var image, BeltException problem) ->
-                        out.detail(image + ": " + problem.getMessage());
+                        failures.put(image, problem);
             }
         }
         return found;

@@ -13,6 +13,7 @@ import belt.operations.applications.service.ServiceOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Adapts the plan of a deployment to the stack's releases.
@@ -68,7 +69,13 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                         .count();
         steps.add((int) preparations, step());
         if (stack.services().values().stream().anyMatch(TaskOption::followsCompose)) {
-            steps.add((int) preparations, new StackStep.InspectImages());
+            steps.add(
+                    (int) preparations,
+                    new StackStep.InspectImages(
+                            stack.services().values().stream()
+                                    .filter(spec -> Images.forbidsPull(stack, spec))
+                                    .map(ServiceSpec::name)
+                                    .collect(Collectors.toSet())));
         }
         return new StackPlan(plan.stack(), steps);
     }

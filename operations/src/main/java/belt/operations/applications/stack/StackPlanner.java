@@ -69,13 +69,25 @@ public final class StackPlanner {
                                 .toList());
         StackSpec versioned =
                 FileVersions.resolve(claims.applyTo(stack), live, manager.files()::hasContent);
+        List<StackStep.RecordImageCheck> checks = images.dueChecks(manager, versioned, live);
         StackSpec pinned =
                 StackBuilds.resolve(
-                        manager, images.resolve(manager, versioned, live, options.resolve()), live);
+                        manager,
+                        images.resolve(manager, versioned, live, options.resolve(), checks),
+                        live);
         ReleasePlanning releases = ReleasePlanning.of(manager, pinned, all);
         StackPlan compared = StackPlan.compare(releases.stack(), live, options.leftovers());
-        return releases.addTo(
-                withReruns(manager, live, claims.addTo(releases.retaining(manager, compared))));
+        // Logins come first, because the plan may wait for a service that cannot pull its image.
+        var steps = new ArrayList<>(images.logins().refreshSteps(stack, live));
+        steps.addAll(
+                releases.addTo(
+                                withReruns(
+                                        manager,
+                                        live,
+                                        claims.addTo(releases.retaining(manager, compared))))
+                        .steps());
+        steps.addAll(checks);
+        return new StackPlan(stack.name(), steps);
     }
 
     /// The plan of `belt up` for a cluster that does not exist yet.
@@ -100,6 +112,7 @@ public final class StackPlanner {
                                                 leftovers))
                                 .steps());
         steps.addFirst(new StackStep.ResolveReferences(stack));
+        steps.addAll(Images.checks(stack));
         return ReleasePlanning.ofNew(stack).addTo(new StackPlan(stack.name(), steps));
     }
 

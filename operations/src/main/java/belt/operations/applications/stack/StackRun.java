@@ -95,6 +95,10 @@ public final class StackRun {
         }
     }
 
+    Images images() {
+        return images;
+    }
+
     Reporter out() {
         return out;
     }
@@ -120,17 +124,24 @@ public final class StackRun {
     }
 
     void resolveImages(StackSpec stack) throws InterruptedException {
-        pinned.putAll(images.lookUp(manager(), stack, LiveStack.NOTHING, Images.Resolve.ALWAYS));
+        pinned.putAll(
+                images.lookUp(
+                        manager(),
+                        stack,
+                        LiveStack.NOTHING,
+                        Images.Resolve.ALWAYS,
+                        Images.checks(stack)));
     }
 
-    void inspectImages() throws InterruptedException {
+    void inspectImages(Set<String> notPulled) throws InterruptedException {
         var requests = new ArrayList<ImageInspector.Request>();
         for (StackStep step : steps) {
             ServiceSpec spec = step.deployed().map(each -> withDigest(each, "")).orElse(null);
             if (spec == null
                     || spec.exec()
                     || !TaskOption.followsCompose(spec)
-                    || spec.labels().containsKey(StackSpec.ONE_OFF_LABEL)) {
+                    || (spec.labels().containsKey(StackSpec.ONE_OFF_LABEL)
+                            && !notPulled.contains(spec.name()))) {
                 continue;
             }
             Set<String> running = Set.of();
@@ -147,12 +158,20 @@ public final class StackRun {
                                 .map(TaskGroup.Key::nodeId)
                                 .collect(Collectors.toSet());
             }
-            if (ImageName.pinned(spec.image()) && ClusterImage.find(spec.image()).isEmpty()) {
+            boolean pull = !notPulled.contains(spec.name());
+            if (pull
+                    && ImageName.pinned(spec.image())
+                    && ClusterImage.find(spec.image()).isEmpty()) {
                 out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
             }
-            requests.add(new ImageInspector.Request(spec, login(spec), running));
+            requests.add(new ImageInspector.Request(spec, login(spec), running, pull));
         }
         imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
+        // A one-off container is inspected only to see that a node has its image.
+        requests.stream()
+                .map(ImageInspector.Request::spec)
+                .filter(spec -> spec.labels().containsKey(StackSpec.ONE_OFF_LABEL))
+                .forEach(spec -> imageVolumes.remove(spec.name()));
     }
 
     /// A spec with the digest and the volumes that earlier steps have found for its image.
@@ -186,7 +205,7 @@ public final class StackRun {
     }
 
     Secret login(ServiceSpec spec) throws InterruptedException {
-        return images.login(manager(), spec);
+        return images.logins().forService(manager(), spec);
     }
 
     /// Registers the removal of an object that a step has created.

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /// @param places how messages refer to an object: `compose.yaml:3:5: service web`
 /// @param dependencies by service name
 /// @param builds by service name
+/// @param pulls by service name
 /// @param binds the bind mounts that the planner has to resolve
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
@@ -21,17 +22,36 @@ public record StackSource(
         Map<ObjectName, String> places,
         Map<String, List<Dependency>> dependencies,
         Map<String, ServiceBuild> builds,
+        Map<String, PullPolicy> pulls,
         List<Bind> binds,
         Set<ObjectName> external,
         Set<String> unclaimed,
         List<String> notices) {
     static final StackSource NONE =
-            new StackSource(Map.of(), Map.of(), Map.of(), List.of(), Set.of(), Set.of(), List.of());
+            new StackSource(
+                    Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Set.of(), Set.of(),
+                    List.of());
 
     /// For objects that come from no file, but are deployed in an order.
     static StackSource ofDependencies(Map<String, List<Dependency>> dependencies) {
         return new StackSource(
-                Map.of(), dependencies, Map.of(), List.of(), Set.of(), Set.of(), List.of());
+                Map.of(),
+                dependencies,
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Set.of(),
+                Set.of(),
+                List.of());
+    }
+
+    public PullPolicy pull(String service) {
+        return pulls.getOrDefault(service, PullPolicy.Fixed.MISSING);
+    }
+
+    StackSource withPulls(Map<String, PullPolicy> other) {
+        return new StackSource(
+                places, dependencies, builds, other, binds, external, unclaimed, notices);
     }
 
     String place(ObjectName object) {

@@ -9,8 +9,10 @@ import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.file.FileProblem;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,5 +142,24 @@ public record StackSpec(
     BeltException cannotRun(ObjectName object, String reason) {
         return new BeltException.InvalidInput(
                 FileProblem.CANNOT_RUN, source.place(object) + ": " + reason);
+    }
+
+    /// These services and all that they depend on, dependencies first.
+    public Set<String> withDependencies(Collection<String> names) {
+        var all = new LinkedHashSet<String>();
+        names.forEach(service -> collect(service, all));
+        return all;
+    }
+
+    private void collect(String service, Set<String> all) {
+        if (!all.contains(service)) {
+            dependencies(service).forEach(each -> collect(each.service(), all));
+            all.add(service);
+        }
+    }
+
+    /// @param pulls by service name; the other services get the default policy
+    public StackSpec withPulls(Map<String, PullPolicy> pulls) {
+        return new StackSpec(name, networks, files, services, source.withPulls(pulls));
     }
 }

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -442,10 +443,28 @@ public sealed interface StackStep extends Step<StackRun> {
     }
 
     /// Finds the image volumes of the Compose services that the plan deploys.
-    record InspectImages() implements Bookkeeping {
+    ///
+    /// @param notPulled the services whose images must already be on a node
+    record InspectImages(Set<String> notPulled) implements Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.inspectImages();
+            run.inspectImages(notPulled);
+        }
+    }
+
+    /// Gives a deployed service the operator's current login for an image.
+    record RefreshLogin(ServiceSummary service, String image) implements Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.images().logins().refresh(run.manager(), service, image);
+        }
+    }
+
+    /// Starts the next interval of a service's periodic pull policy.
+    record RecordImageCheck(String service, Duration interval) implements Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.images().recordCheck(run.manager(), service, interval);
         }
     }
 

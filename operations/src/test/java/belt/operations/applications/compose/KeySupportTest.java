@@ -63,7 +63,7 @@ class KeySupportTest {
 
     private List<Object> effect(Tool tool, String line) throws IOException {
         StackSpec stack = convert(read(tool, FILE.formatted(line)));
-        return List.of(stack.services(), stack.source().dependencies());
+        return List.of(stack.services(), stack.source().dependencies(), stack.source().pulls());
     }
 
     @TestFactory

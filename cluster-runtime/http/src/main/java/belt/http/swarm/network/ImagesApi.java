@@ -99,7 +99,12 @@ public final class ImagesApi {
             return true;
         }
         String repository = name.replaceFirst(":[^:/]*$", "");
-        return ask(repository + byId, exchange).status() == 200;
+        Engine.Answer answer = ask(repository + byId, exchange);
+        if (answer.status() != 200 && answer.status() != 404) {
+            // A refusal says nothing about the image, and the client needs its reason.
+            throw new ApiError(answer.status(), NetworkAnswers.text(answer.json(), "message"));
+        }
+        return answer.status() == 200;
     }
 
     private static String path(String name) {

@@ -1,6 +1,7 @@
 package belt.http.swarm.node;
 
 import belt.core.Bytes;
+import belt.core.Secret;
 import belt.model.AccessEvent;
 import belt.model.AttachedContainer;
 import belt.model.Balance;
@@ -52,6 +53,9 @@ public interface ClusterControl {
     ///
     /// @param version the version that the client saw
     void rollbackService(ServiceId id, long version);
+
+    /// Replaces only the registry login of a service.
+    void storeServiceLogin(ServiceId id, long version, Secret login);
 
     /// Removes a service; its tasks stop later.
     void removeService(ServiceId id);

@@ -20,6 +20,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.backup.BackupSettings;
+import belt.model.image.LoginMatch;
 import belt.model.scale.Autoscale;
 import belt.spec.ApiError;
 import belt.spec.ServiceDefaults;
@@ -31,6 +32,7 @@ import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,16 @@ public final class ServicesApi {
                 .on(Permission.READ, "GET", "/services/{id}", gate.onLeader(this::inspect))
                 .on(Permission.DEPLOY, "POST", "/services/{id}/update", gate.onLeader(this::update))
                 .on(Permission.DEPLOY, "DELETE", "/services/{id}", gate.onLeader(this::remove))
+                .on(
+                        Permission.DEPLOY,
+                        "GET",
+                        "/belt/v1/services/{id}/login",
+                        gate.onLeader(this::compareLogin))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        "/belt/v1/services/{id}/login",
+                        gate.onLeader(this::storeLogin))
                 .on(
                         Permission.READ,
                         "GET",
@@ -212,6 +224,30 @@ public final class ServicesApi {
                                 o.textsIfAny("Warnings", warnings);
                             }
                         }));
+    }
+
+    private void compareLogin(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        LoginMatch match =
+                LoginMatch.of(
+                        service.spec().registryAuth(),
+                        Objects.toString(exchange.header("X-Registry-Auth"), ""));
+        exchange.json(200, json -> json.object(o -> o.text("Match", match.name())));
+    }
+
+    private void storeLogin(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        long version = Requests.version(exchange, "service");
+        Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        ReservedObjects.checkService(exchange, cluster.store(), service.spec());
+        checkHostAccess(exchange, cluster, service.spec());
+        Secret login = registryAuth(exchange);
+        if (login == null) {
+            throw ApiError.badRequest("the X-Registry-Auth header is missing");
+        }
+        cluster.control().storeServiceLogin(service.id(), version, login);
+        exchange.empty(204);
     }
 
     /// The credentials from the client's `--with-registry-auth`; the nodes pull with them.

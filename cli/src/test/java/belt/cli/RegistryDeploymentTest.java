@@ -1,0 +1,193 @@
+package belt.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.JsonObject;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.TestCluster;
+import belt.http.server.ApiHandler;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.state.StackReleases;
+import belt.spec.ApiError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Pull policies and logins, against a cluster in this process with a fake private registry.
+class RegistryDeploymentTest {
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+    private volatile String password = "first";
+    private volatile String latest = "1";
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1, TestCluster.builder().apis(this::withRegistry));
+        run = world.run();
+        run.env.putAll(
+                Map.of(
+                        "BELT_TIMEOUT",
+                        "30s",
+                        "DOCKER_CONFIG",
+                        folder.toString(),
+                        "COMPOSE_PROJECT_NAME",
+                        "shop"));
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                services:
+                  web:
+                    image: registry.test/web
+                    pull_policy: ${POLICY:-missing}
+                    deploy: {update_config: {monitor: 1ms}}
+                  other: {image: hello}
+                """);
+        login("ann:first");
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private ApiHandler withRegistry(ApiHandler api) {
+        return exchange -> {
+            if (!exchange.path().startsWith("/distribution/")) {
+                api.answer(exchange);
+            } else if (decode(Objects.toString(exchange.header("X-Registry-Auth"), ""))
+                    .contains(password)) {
+                exchange.send(
+                        200,
+                        "application/json",
+                        JsonObject.empty()
+                                .put("sha256:" + latest.repeat(64), "Descriptor", "digest")
+                                .bytes());
+            } else {
+                throw new ApiError(401, "token has expired");
+            }
+        };
+    }
+
+    private static String decode(String login) {
+        return new String(Base64.getUrlDecoder().decode(login), UTF_8);
+    }
+
+    private static String loginOf(ServiceSpec spec) {
+        return decode(Objects.requireNonNull(spec.registryAuth()).reveal());
+    }
+
+    private void login(String pair) throws IOException {
+        Files.write(
+                folder.resolve("config.json"),
+                JsonObject.empty()
+                        .put(
+                                Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)),
+                                "auths",
+                                "registry.test",
+                                "auth")
+                        .bytes());
+    }
+
+    private void belt(int exit, String line) {
+        run.belt(exit, line.split(" "));
+    }
+
+    private Service web() {
+        return world.served()
+                .nodes()
+                .store()
+                .read(view -> view.serviceByName("shop_web").orElseThrow());
+    }
+
+    private List<FakeTask> tasks() {
+        return world.served().nodes().tasks().all().stream()
+                .filter(FakeTask.ofService("shop_web"))
+                .toList();
+    }
+
+    @Test
+    void aDemandedPullUpdatesOrFailsWithTheRegistrysMessage() {
+        run.env.put("POLICY", "always");
+        belt(0, "compose up -d");
+        latest = "2";
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("2");
+        password = "second";
+        belt(1, "compose up -d");
+        assertThat(run.err).contains("registry.test/web", "token has expired");
+        belt(0, "compose up -d --pull missing");
+        belt(0, "compose up -d --pull always other");
+        run.env.put("POLICY", "never");
+        belt(0, "compose up -d");
+        belt(1, "compose run -d --pull always web");
+    }
+
+    @Test
+    void aPeriodicPolicyChecksOncePerInterval() {
+        run.env.put("POLICY", "every_1h30m");
+        belt(0, "compose up -d");
+        latest = "2";
+        run.clock = InstantSource.offset(run.clock, Duration.ofMinutes(80));
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("1");
+        run.clock = InstantSource.offset(run.clock, Duration.ofMinutes(11));
+        belt(0, "compose up -d");
+        latest = "3";
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("2");
+    }
+
+    @Test
+    void aNewLoginChangesNothingElseAndSurvivesARollback() throws IOException {
+        belt(0, "compose up -d");
+        latest = "2";
+        belt(0, "compose up -d --pull always");
+        Service before = web();
+        var resources = world.served().nodes().api().resources();
+        var releases = resources.list(StackReleases.KIND);
+        password = "second";
+        login("ann:second");
+        belt(0, "compose up --plan");
+        assertThat(loginOf(web().spec())).contains("first");
+        belt(0, "compose up -d");
+        assertThat(run.out).isEqualTo("nothing to do\n");
+        assertThat(web().specVersion()).isEqualTo(before.specVersion());
+        assertThat(web().previousSpec()).isEqualTo(before.previousSpec());
+        assertThat(resources.list(StackReleases.KIND)).isEqualTo(releases);
+        assertThat(tasks()).hasSize(2);
+
+        login("ann:first");
+        belt(0, "compose up -d");
+        assertThat(run.err).contains("keeps its stored login");
+        belt(0, "service update --rollback shop_web");
+        assertThat(tasks().getLast().spec().image()).endsWith("1");
+        assertThat(loginOf(tasks().getLast().spec())).contains("second");
+    }
+
+    @Test
+    void aStackWarnsAndRefreshesOnlyTheSameUsersLoginUnasked() throws IOException {
+        belt(0, "stack deploy --with-registry-auth shop");
+        password = "second";
+        belt(0, "stack deploy --with-registry-auth shop");
+        assertThat(run.err).contains("keep their current image", "token has expired");
+        login("bob:second");
+        belt(0, "stack deploy shop");
+        assertThat(loginOf(web().spec())).contains("first");
+        login("ann:second");
+        belt(0, "stack deploy shop");
+        assertThat(loginOf(web().spec())).contains("second");
+    }
+}

@@ -1,0 +1,155 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.model.ServiceSpec;
+import belt.model.image.ImageName;
+import belt.model.image.LoginMatch;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Decides which of the operator's registry logins the cluster stores, and keeps the stored ones current. Not thread-safe.
+final class ServiceLogins {
+    private static final Secret NONE = Secret.of("");
+
+    private enum Answer {
+        GRANTED,
+        DENIED,
+        UNKNOWN
+    }
+
+    private record Request(String image, Secret login) {}
+
+    private final Reporter out;
+    private final Map<String, Secret> logins;
+    private final Images.LoginScope scope;
+    private final Map<Request, Answer> answers = new HashMap<>();
+
+    /// The names of the services whose stored login must not be replaced.
+    private final Set<String> kept = new HashSet<>();
+
+    /// @param logins by image
+    ServiceLogins(Reporter out, Map<String, Secret> logins, Images.LoginScope scope) {
+        this.out = out;
+        this.logins = Map.copyOf(logins);
+        this.scope = scope;
+    }
+
+    /// The login for looking up a digest; empty if there is none. Any thread may call this.
+    Secret forLookup(String image) {
+        return scope == Images.LoginScope.STORED ? NONE : logins.getOrDefault(image, NONE);
+    }
+
+    /// The login to send with a service's spec; if empty, the service keeps the one that it has.
+    Secret forService(ClusterClient manager, ServiceSpec spec) {
+        String image = image(spec);
+        if (kept.contains(spec.name())) {
+            return NONE;
+        }
+        if (scope == Images.LoginScope.PRIVATE && logins.containsKey(image)) {
+            // A name without a slash is an official image of Docker Hub, or one that only the nodes
+            // have.
+            if (!image.contains("/") || ask(manager, image, NONE) == Answer.GRANTED) {
+                return NONE;
+            }
+            announce(image);
+        }
+        return forLookup(image);
+    }
+
+    /// The steps for the deployed services for whose registries the operator has a login.
+    List<StackStep> refreshSteps(StackSpec stack, LiveStack live) {
+        var steps = new ArrayList<StackStep>();
+        for (ServiceSpec spec : stack.services().values()) {
+            String image = image(spec);
+            if (Images.isFromRegistry(stack, spec)
+                    && LoginMatch.hasSecret(logins.getOrDefault(image, NONE))) {
+                live.service(spec.name())
+                        .filter(service ->
+                                ImageName.registry(service.spec().image())
+                                        .equals(ImageName.registry(image)))
+                        .ifPresent(
+                                service -> steps.add(new StackStep.RefreshLogin(service, image)));
+            }
+        }
+        return steps;
+    }
+
+    void refresh(ClusterClient manager, ServiceSummary service, String image) {
+        Secret login = logins.getOrDefault(image, NONE);
+        LoginMatch match = manager.services().compareLogin(service, login).orElse(null);
+        if (match == null) {
+            out.warnOnce(
+                    "unchanged services keep their stored registry logins until you run belt upgrade");
+            return;
+        }
+        if (!isWanted(manager, match, image)) {
+            return;
+        }
+        if (match != LoginMatch.NONE
+                && scope != Images.LoginScope.ALL
+                && ask(manager, image, login) == Answer.DENIED) {
+            kept.add(service.name());
+            out.warnOnce(
+                    "the registry rejects your login for "
+                            + image
+                            + ", so the cluster keeps its stored login; run docker login");
+            return;
+        }
+        try {
+            manager.services().storeLogin(service, login);
+            announce(image);
+        } catch (BeltException.MissingCredentials e) {
+            // The operator's role may deploy the stack, but not change this service.
+            out.warn(service.name() + " keeps its stored registry login: " + e.getMessage());
+        }
+    }
+
+    private boolean isWanted(ClusterClient manager, LoginMatch match, String image) {
+        return switch (match) {
+            case SAME -> false;
+            case SAME_USER -> true;
+            case OTHER_USER -> scope != Images.LoginScope.STORED;
+            // Asking Docker Hub at every deployment would use up its rate limit.
+            case NONE ->
+                    scope == Images.LoginScope.ALL
+                            || (scope == Images.LoginScope.PRIVATE
+                                    && !ImageName.registry(image).equals(ImageName.DOCKER_HUB)
+                                    && ask(manager, image, NONE) == Answer.DENIED);
+        };
+    }
+
+    private void announce(String image) {
+        out.warnOnce(
+                "the cluster stores your login for "
+                        + ImageName.registry(image)
+                        + ", so that nodes can pull "
+                        + image);
+    }
+
+    private Answer ask(ClusterClient manager, String image, Secret login) {
+        return answers.computeIfAbsent(
+                new Request(image, login),
+                _ -> {
+                    try {
+                        manager.images().distribution(image, login);
+                        return Answer.GRANTED;
+                    } catch (BeltException.MissingCredentials _) {
+                        return Answer.DENIED;
+                    } catch (BeltException _) {
+                        return Answer.UNKNOWN;
+                    }
+                });
+    }
+
+    private static String image(ServiceSpec spec) {
+        return ImageName.tagged(StackSpec.writtenImage(spec));
+    }
+}
