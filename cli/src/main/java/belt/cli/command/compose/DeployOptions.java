@@ -43,7 +43,8 @@ final class DeployOptions {
     private final Opt<Pull> pull =
             Opt.of("--pull", "WHEN", text -> Globals.choice(Pull.values(), text))
                     .orElse(Pull.POLICY)
-                    .help("when to pull images: always, missing or never; overrides pull_policy");
+                    .help(
+                            "when to pull images: always, missing, never, or policy to follow pull_policy");
     private final Opt<Boolean> quietPull = Opt.flag("--quiet-pull").hide();
     private final Opt<Boolean> removeOrphans =
             Opt.flag("--remove-orphans").help("remove services that the files do not define");

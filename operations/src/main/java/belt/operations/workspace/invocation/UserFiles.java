@@ -7,8 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -63,7 +61,7 @@ public final class UserFiles {
 
     private void handOver(Path path, Predicate<Path> included) {
         try {
-            Map<String, Object> file = attributes(path);
+
             boolean directory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
             if (directory) {
                 try (DirectoryStream<Path> entries =
@@ -72,7 +70,7 @@ public final class UserFiles {
                 }
             }
             // A file with a second name also exists somewhere else.
-            if (number(file, "uid") == 0 && (directory || number(file, "nlink") == 1)) {
+            if (number(path, "uid") == 0 && (directory || number(path, "nlink") == 1)) {
                 Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
                 Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
             }
@@ -90,7 +88,7 @@ public final class UserFiles {
             return false;
         }
         try {
-            Map<String, Object> directory = attributes(parent.toRealPath());
+            Path directory = parent.toRealPath();
             int writable = number(directory, "gid") == gid ? 0022 : 0002;
             return number(directory, "uid") == uid || (number(directory, "mode") & writable) != 0;
         } catch (IOException _) {
@@ -100,17 +98,13 @@ public final class UserFiles {
 
     private boolean isUsers(Path path) {
         try {
-            return number(attributes(path), "uid") == uid;
+            return number(path, "uid") == uid;
         } catch (IOException _) {
             return false;
         }
     }
 
-    private static Map<String, Object> attributes(Path path) throws IOException {
-        return Files.readAttributes(path, "unix:uid,gid,mode,nlink", LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private static int number(Map<String, Object> attributes, String name) {
-        return (Integer) Objects.requireNonNull(attributes.get(name));
+    private static int number(Path path, String attribute) throws IOException {
+        return (Integer) Files.getAttribute(path, "unix:" + attribute, LinkOption.NOFOLLOW_LINKS);
     }
 }
