@@ -83,6 +83,12 @@ abstract class ClusterCli {
         return result.err().replaceAll("\\b[a-z0-9]{25}\\b", "ID").strip();
     }
 
+    /// The client's message for a missing object. Clients before version 23 replace the daemon's message with their own.
+    String notFound(String kind, String name) throws Exception {
+        int version = Integer.parseInt(verbatim("--version").replaceFirst("\\D*(\\d+).*", "$1"));
+        return version < 23 ? "No such " + kind + ": " + name : kind + " " + name + " not found";
+    }
+
     static String squeezed(String table) {
         return table.replaceAll("(?m) +$", "").replaceAll(" {2,}", "  ");
     }

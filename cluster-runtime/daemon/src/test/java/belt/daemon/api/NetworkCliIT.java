@@ -76,7 +76,7 @@ class NetworkCliIT extends ClusterCli {
                                 "x"))
                 .contains("the ingress network cannot be encrypted");
         assertThat(run("network", "rm", "shop")).isEqualTo("shop");
-        assertThat(refusal("network", "inspect", "shop")).contains("network shop not found");
+        assertThat(refusal("network", "inspect", "shop")).contains(notFound("network", "shop"));
     }
 
     @Test
@@ -110,7 +110,7 @@ class NetworkCliIT extends ClusterCli {
                                 "--network",
                                 "nowhere",
                                 "hello"))
-                .contains("network nowhere not found");
+                .contains(notFound("network", "nowhere"));
 
         run("service", "update", "-d", "--network-add", "back", "--network-rm", "front", "web");
         shown = docker("service", "inspect", "--format", NETWORKS, "web");

@@ -107,7 +107,7 @@ class SwarmCliIT extends ClusterCli {
         Await.until("it is one", () -> node.api().nodes().require("node2").manager());
         assertThat(refusal("node", "rm", "node3")).contains("is not down and can't be removed");
         assertThat(run("node", "rm", "--force", "node3")).isEqualTo("node3");
-        assertThat(refusal("node", "inspect", "node3")).contains("node node3 not found");
+        assertThat(refusal("node", "inspect", "node3")).contains(notFound("node", "node3"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class SwarmCliIT extends ClusterCli {
                 .contains("scale can only be used with replicated or replicated-job mode");
         assertThat(run("service", "rm", "web")).isEqualTo("web");
         assertThat(refusal("service", "ps", "web")).contains("no such service: web");
-        assertThat(refusal("service", "rm", "web")).contains("service web not found");
+        assertThat(refusal("service", "rm", "web")).contains(notFound("service", "web"));
     }
 
     @Test
@@ -284,8 +284,8 @@ class SwarmCliIT extends ClusterCli {
                 .isEqualTo("golang");
 
         assertThat(run("secret", "rm", "key")).isEqualTo("key");
-        assertThat(refusal("secret", "inspect", "key")).contains("secret key not found");
-        assertThat(refusal("config", "rm", "nope")).contains("config nope not found");
+        assertThat(refusal("secret", "inspect", "key")).contains(notFound("secret", "key"));
+        assertThat(refusal("config", "rm", "nope")).contains(notFound("config", "nope"));
     }
 
     @Test
