@@ -54,7 +54,11 @@ enum HostEngine {
                 || Files.exists(host.root().resolve("run/docker.sock"))) {
             return List.of();
         }
-        boolean separateClient = host.name().matches("debian(-1[3-9])?");
-        return separateClient ? List.of("docker.io", "docker-cli") : List.of("docker.io");
+        if (host.isUbuntu()) {
+            return List.of(DISTRIBUTION.daemon, DISTRIBUTION.buildx);
+        }
+        // Debian 13 split off the client and added Buildx. Its testing suite has no version.
+        boolean split = host.name().matches("debian(-1[3-9])?");
+        return split ? DISTRIBUTION.packages() : List.of(DISTRIBUTION.daemon);
     }
 }

@@ -55,7 +55,7 @@ record LocalImages(HostSystem host) {
             // Ubuntu, Docker and Moby keep their engine packages current; Debian does not.
             if (host.isUbuntu()
                     || builder.filter(found -> found != HostEngine.DISTRIBUTION).isPresent()) {
-                engine = builder;
+                engine = installsEngine ? engine : builder;
             } else {
                 engine = engine.filter(HostEngine.DISTRIBUTION::equals);
                 newer = Optional.of(DebianImage.CURRENT_ENGINE);

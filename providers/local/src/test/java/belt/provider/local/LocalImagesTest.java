@@ -29,7 +29,7 @@ class LocalImagesTest {
     @Test
     void debian13UsesItsOwnPackagesIncludingTheClient() throws IOException {
         system().debian("13");
-        assertThat(engineToInstall()).containsExactly("docker.io", "docker-cli");
+        assertThat(engineToInstall()).containsExactly("docker.io", "docker-cli", "docker-buildx");
         assertThat(images().names()).containsExactly("debian-13", "current-engine");
         assertThat(images().source("debian-13")).isEqualTo(BaseSource.of(root));
     }
