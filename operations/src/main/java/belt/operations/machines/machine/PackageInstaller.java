@@ -32,8 +32,7 @@ final class PackageInstaller {
                     Path.of("/etc/rc6.d"));
 
     /// The comment identifies a policy that an interrupted run left behind.
-    private static final String FORBID =
-            "#!/bin/sh\n# Written by belt while it installs packages.\nexit 101\n";
+    private static final String FORBID = "#!/bin/sh\nexit 101 # belt-install\n";
 
     /// The arguments of apt-get before the package names.
     private static final List<String> INSTALL =
