@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.Condition;
+import belt.cluster.cloud.NetworkBed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,9 @@ abstract class CloudClusterContract extends SharedCluster {
 
     @Override
     List<String> programs() {
-        return List.of("tcpdump", "wg", "wireguard-go");
+        return Stream.concat(
+                        NetworkBed.PROGRAMS.stream(), Stream.of("tcpdump", "wg", "wireguard-go"))
+                .toList();
     }
 
     @Override

@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.NetworkBed;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;
 import java.util.List;
@@ -26,6 +27,11 @@ class ControllerServiceIT extends SharedCluster {
     private CloudBed bed;
 
     private final Terminal sh = new Terminal();
+
+    @Override
+    List<String> programs() {
+        return NetworkBed.PROGRAMS;
+    }
 
     @Override
     void make() throws IOException, InterruptedException {

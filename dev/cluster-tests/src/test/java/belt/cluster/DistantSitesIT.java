@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.Condition;
+import belt.cluster.cloud.NetworkBed;
 import belt.cluster.cloud.OwnServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +25,8 @@ class DistantSitesIT extends SharedCluster {
 
     @Override
     List<String> programs() {
-        return List.of("wirefilter", "vde_plug");
+        return Stream.concat(NetworkBed.PROGRAMS.stream(), Stream.of("wirefilter", "vde_plug"))
+                .toList();
     }
 
     @Override

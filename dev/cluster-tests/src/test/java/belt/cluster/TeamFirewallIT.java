@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
+import belt.cluster.cloud.NetworkBed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,11 @@ class TeamFirewallIT extends SharedCluster {
 
     @SuppressWarnings("NullAway.Init") // set by make
     private CloudBed bed;
+
+    @Override
+    List<String> programs() {
+        return NetworkBed.PROGRAMS;
+    }
 
     @Override
     void make() throws Exception {
