@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.CommandLines.Kind;
 import belt.cli.CommandLines.Row;
+import belt.cli.command.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// With `--plan` no command changes anything: not a byte in any file, nothing at a provider, nothing in a cluster. Each command of the
 /// catalogue has a line in {@link CommandLines}, and those that can act on the fakes are run without `--plan` too, to see that the same words do change
@@ -200,6 +203,29 @@ class PlanTest {
             run.belt(0, line.split(" "));
             assertThat(run.out).isNotEmpty();
             assertThat(empty).as(line).isEmptyDirectory();
+        }
+    }
+
+    /// Keys and certificates are created on first use, which may be a plan.
+    @ParameterizedTest
+    @ValueSource(strings = {"certs", "certs pki id_ed25519 id_ed25519.pub"})
+    void aPlanCreatesNoMissingKeys(String missing, @TempDir Path aside) throws IOException {
+        try {
+            for (String name : missing.split(" ", -1)) {
+                Files.move(folder.resolve("world/.belt/demo").resolve(name), aside.resolve(name));
+            }
+            Map<String, String> before = world.files();
+            var crashes = new TreeSet<String>();
+            for (Row row : ROWS) {
+                if (world.run().run(row.words("--plan", "--timeout", "1s")) == Exit.BUG
+                        || world.run().err.contains("a dry run attempted")) {
+                    crashes.add(row.line() + ": " + world.run().err);
+                }
+            }
+            assertThat(crashes).isEmpty();
+            assertThat(world.files()).isEqualTo(before);
+        } finally {
+            world.restore();
         }
     }
 

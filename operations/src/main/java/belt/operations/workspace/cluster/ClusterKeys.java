@@ -171,7 +171,7 @@ public final class ClusterKeys {
         }
     }
 
-    /// The cluster's operator CA.
+    /// The cluster's operator CA. If there is none yet, a plan gets a temporary one.
     ///
     /// @throws BeltException.InvalidInput if this is a personal folder, and no manager lends it the CA
     public OperatorCa operatorCa() {
@@ -184,6 +184,9 @@ public final class ClusterKeys {
         try {
             if (!Files.exists(key)) {
                 OperatorCa made = OperatorCa.create(clock);
+                if (!cluster.access().writes()) {
+                    return made;
+                }
                 write(root, made.rootPem());
                 write(key, made.keyPem().reveal()); // last: with it the CA counts as made
             }
