@@ -7,10 +7,10 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.LockoutWatch;
-import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
+import belt.cli.command.UnusedOptions;
 import belt.cli.command.Values;
 import belt.cli.command.account.AccountCommands;
 import belt.cli.command.alert.AlertCommands;
@@ -34,6 +34,7 @@ import belt.cli.command.object.ObjectCommands;
 import belt.cli.command.op.OpCommands;
 import belt.cli.command.operator.OperatorCommands;
 import belt.cli.command.plan.PlanCommands;
+import belt.cli.command.plan.PlannedCommand;
 import belt.cli.command.play.PlayCommands;
 import belt.cli.command.power.PowerCommands;
 import belt.cli.command.provider.ProviderCommands;
@@ -72,6 +73,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -169,7 +171,7 @@ public final class Belt {
                         new AccountCommands(),
                         new ProviderCommands((words, io) -> run(words, io, tree())),
                         new UpCommands(),
-                        new PlanCommands((words, io) -> run(words, io, tree()), Belt::findSpec),
+                        new PlanCommands((words, io) -> run(words, io, tree()), Belt::findCommand),
                         new PlayCommands(),
                         new InventoryCommands(),
                         new NodeCommands(),
@@ -199,8 +201,15 @@ public final class Belt {
         return new Tree(catalogs);
     }
 
-    private static Optional<Spec> findSpec(List<String> words) {
-        return Optional.ofNullable(Dispatch.of(words, tree()).command()).map(Command::spec);
+    private static Optional<PlannedCommand> findCommand(List<String> words) {
+        Dispatch found = Dispatch.of(words, tree());
+        return Optional.ofNullable(found.command())
+                .map(Command::spec)
+                .map(spec ->
+                        new PlannedCommand(
+                                spec,
+                                new CommandLineParser(spec, Map.of())
+                                        .parse(found.before(), found.behind())));
     }
 
     private int dispatch(List<String> words) throws InterruptedException {
@@ -235,7 +244,7 @@ public final class Belt {
                 && LoggerFactory.getILoggerFactory() instanceof FileLoggers loggers) {
             endEcho = loggers.echoTo(io.err());
         }
-        sayUseless(call);
+        UnusedOptions.check(call);
         Path keys = io.directory().resolve(Workspace.FOLDER);
         boolean hadKeys = Files.exists(keys);
         int exit;
@@ -284,17 +293,6 @@ public final class Belt {
         Optional<ClusterState> cluster = call.workspace().findCurrent(call.find(Globals.CONTEXT));
         if (cluster.filter(ClusterState::isShared).isPresent()) {
             new AccessWiring(call.invocation(), cluster.get()).folderRefresh().run();
-        }
-    }
-
-    /// Warns about options of other commands, which have no effect here.
-    private static void sayUseless(Call call) {
-        for (Opt<?> option : Globals.ACCEPTED) {
-            if (call.values().given(option)
-                    && !Globals.ALL.contains(option)
-                    && !call.spec().options().contains(option)) {
-                call.out().warn(option.longName() + " has no effect on belt " + call.spec().name());
-            }
         }
     }
 

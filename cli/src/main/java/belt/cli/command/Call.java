@@ -2,17 +2,20 @@ package belt.cli.command;
 
 import belt.cli.output.Out;
 import belt.cli.output.Style;
+import belt.cli.problem.CliProblem;
 import belt.cli.term.ColorMode;
 import belt.cli.term.Interrupts;
 import belt.cli.term.Io;
 import belt.cli.term.ProgressDisplay;
 import belt.cli.term.TerminalPrompt;
+import belt.core.BeltException;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
+import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.CommandSession;
 import belt.operations.workspace.invocation.Connections;
@@ -150,6 +153,55 @@ public record Call(
         return io.environment().cluster(access(), find(Globals.CONTEXT));
     }
 
+    /// The same call for a cluster that an argument names. As usual, the command line overrides `BELT_CONTEXT`.
+    ///
+    /// @throws BeltException.InvalidInput if `--context` selects another cluster
+    public Call onCluster(String name) {
+        if (given(Globals.CONTEXT)) {
+            requireSelected(name, "the command");
+        }
+        return new Call(
+                spec, values.with(Globals.CONTEXT, name), io, tree, out, interrupts, connections);
+    }
+
+    /// The same call for the cluster of a cluster file.
+    ///
+    /// @throws BeltException.InvalidInput if `--context` or `BELT_CONTEXT` selects another cluster
+    public Call onClusterOf(ClusterFile file) {
+        requireSelected(file.name(), "the cluster file");
+        return onCluster(file.name());
+    }
+
+    /// @param source what names the cluster, for the message
+    /// @throws BeltException.InvalidInput if `--context` or `BELT_CONTEXT` selects another cluster
+    public void requireSelected(String name, String source) {
+        String selected = find(Globals.CONTEXT).orElse(name);
+        if (!selected.equals(name)) {
+            String option =
+                    given(Globals.CONTEXT)
+                            ? Globals.CONTEXT.longName()
+                            : Globals.CONTEXT.variable();
+            throw new BeltException.InvalidInput(
+                            CliProblem.OTHER_CLUSTER,
+                            "%s selects cluster '%s', but %s names cluster '%s'"
+                                    .formatted(option, selected, source, name))
+                    .withDetail("nothing was changed");
+        }
+    }
+
+    /// The name of the cluster that the command works on; empty if there is none, or it is not known yet.
+    public Optional<String> findClusterName() {
+        if (!spec.target().usesCurrentCluster()) {
+            return given(Globals.CONTEXT) ? find(Globals.CONTEXT) : Optional.empty();
+        }
+        Workspace workspace = workspace();
+        return find(Globals.CONTEXT)
+                .or(workspace::active)
+                .or(() ->
+                        Optional.of(Workspace.DEFAULT_CLUSTER)
+                                .filter(workspace.clusters()::contains));
+    }
+
     /// Shows how far each node is, in the form that `--progress` asks for. Close it before printing results.
     ///
     /// @param operation the command's name or the operation's id
@@ -165,7 +217,8 @@ public record Call(
 
     /// Asks questions the way `-y` and `--accept-risk` want it.
     public Prompt prompt() {
-        return new TerminalPrompt(io, has(Globals.YES), get(Globals.ACCEPT_RISK));
+        return new TerminalPrompt(
+                io, has(Globals.YES), get(Globals.ACCEPT_RISK), this::findClusterName);
     }
 
     /// The session for operations of this call.

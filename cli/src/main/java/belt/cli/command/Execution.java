@@ -45,6 +45,7 @@ public final class Execution {
     private final List<Deadline.Condition> beforeWork = new ArrayList<>();
 
     private @Nullable LockedRun locked;
+    private boolean namesCluster;
 
     private Execution(Call call, Planning planning) {
         this.call = call;
@@ -76,6 +77,13 @@ public final class Execution {
     public Execution binding(Object value) {
         inputs.add(value);
         return noting(() -> PlanInputs.add(value));
+    }
+
+    /// Names the cluster before the changes, as every deployment does. The line goes to standard error, so it is not part of a
+    /// saved plan.
+    public Execution namingCluster() {
+        namesCluster = true;
+        return this;
     }
 
     /// A line at the end of the plan, such as its cost.
@@ -173,6 +181,14 @@ public final class Execution {
 
     /// As {@link #run}, with the work's own exit code.
     public int exit(Work work) throws InterruptedException {
+        UnusedOptions.rejectLimits(call);
+        if (call.spec().target().usesCurrentCluster()) {
+            // Some plans are made without looking at the cluster.
+            call.find(Globals.CONTEXT).ifPresent(call.workspace()::require);
+        }
+        if (namesCluster) {
+            call.findClusterName().ifPresent(name -> call.out().say("cluster: " + name));
+        }
         if (call.planning()) {
             planning.changes().forEach(call.out()::plan);
             for (Step step : inPlan) {

@@ -103,9 +103,13 @@ public final class Globals {
                     MAX_NAMES,
                     HELP);
 
-    /// Options that are accepted anywhere. A command on which one has no effect says so and continues.
+    /// Options that are accepted anywhere. {@link UnusedOptions} handles those that a command does not support.
     public static final List<Opt<?>> ACCEPTED =
             Stream.concat(ALL.stream(), Stream.of(DETACH, MAX_FAIL, CANARY, WATCH)).toList();
+
+    /// The options that commands such as `shell` and `apply` pass on to the commands that they run.
+    public static final List<Opt<?>> INHERITED =
+            List.of(CONTEXT, NODES, STRICT_HOST_KEYS, TIMEOUT, PARALLEL, MAX_NAMES);
 
     private static final List<String> PROGRESS_KINDS =
             List.of("auto", "tty", "plain", "json", "off");

@@ -51,6 +51,7 @@ public final class LockedRun implements Exclusive {
 
     @Override
     public <T> T get(Section<T> work) throws InterruptedException {
+        UnusedOptions.rejectLimits(call);
         if (call.planning()) {
             return work.run();
         }

@@ -45,6 +45,28 @@ public final class Spec {
         PASS_THROUGH
     }
 
+    /// What a command works on, which determines the meaning of `--context` and `--host`.
+    public enum Target {
+        /// A cluster's API. `--context` selects the cluster, and `--host` the node that receives the requests.
+        API,
+        /// The cluster that `--context` selects, but no particular node. `--host` is rejected.
+        CLUSTER,
+        /// The machines that the arguments name. `--host` is accepted only in place of those arguments.
+        MACHINES,
+        /// A cluster that an argument or a file names. The command passes the name to {@link Call#onCluster} or
+        /// {@link Call#onClusterOf}. `--host` is rejected.
+        NAMED_CLUSTER,
+        /// Something outside the existing clusters, such as an account. Both options are rejected.
+        NO_CLUSTER,
+        /// Nothing: the command prints the same for every cluster and node. Both options get a notice.
+        NONE;
+
+        /// Whether the command works on the current cluster unless `--context` selects another.
+        public boolean usesCurrentCluster() {
+            return this == API || this == CLUSTER || this == MACHINES;
+        }
+    }
+
     /// A line of the examples.
     ///
     /// @param line the command as typed
@@ -56,6 +78,7 @@ public final class Spec {
     private final Group group;
     private String arguments = "";
     private Reach reach = Reach.ALL;
+    private Target target = Target.API;
     private final List<Opt<?>> options = new ArrayList<>();
     private final List<Example> examples = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -95,6 +118,16 @@ public final class Spec {
     /// Whether its arguments select the nodes that it works on.
     public boolean takesNodes() {
         return takesNodes;
+    }
+
+    /// Sets what the command works on; {@link Target#API} unless set.
+    public Spec target(Target value) {
+        this.target = value;
+        return this;
+    }
+
+    public Target target() {
+        return target;
     }
 
     /// Adds options.

@@ -37,6 +37,31 @@ public record Values(
         return options.containsKey(option);
     }
 
+    /// Whether the option is set, on the command line or by its variable.
+    public boolean isSet(Opt<?> option) {
+        return given(option) || !env.getOrDefault(option.variable(), "").isEmpty();
+    }
+
+    /// The same with this value for an option.
+    Values with(Opt<?> option, String value) {
+        var changed = new HashMap<>(options);
+        changed.put(option, List.of(value));
+        return new Values(changed, arguments, env);
+    }
+
+    /// The environment for the commands that this one runs, in which these options are the defaults.
+    public Map<String, String> exported(List<Opt<?>> inherited) {
+        var variables = new HashMap<>(env);
+        options.forEach((option, words) -> {
+            if (inherited.contains(option)) {
+                variables.put(
+                        option.variable(),
+                        option.kind() == Opt.Kind.MANY ? String.join(",", words) : words.getLast());
+            }
+        });
+        return variables;
+    }
+
     /// The same with the words of `--host` as its last arguments.
     public Values withNodesAsArguments() {
         var all = new ArrayList<>(arguments);
@@ -47,7 +72,7 @@ public record Values(
     }
 
     /// An option as it was given, with its long name; empty if it was not given.
-    List<String> words(Opt<?> option) {
+    public List<String> words(Opt<?> option) {
         var words = new ArrayList<String>();
         String name = option.longName();
         for (String value : options.getOrDefault(option, List.of())) {

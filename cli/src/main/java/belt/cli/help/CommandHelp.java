@@ -33,6 +33,14 @@ public final class CommandHelp {
             taken.addAll(Globals.PLAN.names());
             taken.addAll(Globals.DRY_RUN.names());
         }
+        switch (spec.target()) {
+            case API, MACHINES -> {}
+            case CLUSTER, NAMED_CLUSTER -> taken.addAll(Globals.NODES.names());
+            case NO_CLUSTER, NONE -> {
+                taken.addAll(Globals.NODES.names());
+                taken.addAll(Globals.CONTEXT.names());
+            }
+        }
         if (spec.reach() == Spec.Reach.PASS_THROUGH) {
             text.append(
                     "\nPut belt's options before the command name. Arguments after it are passed through unchanged.\n");

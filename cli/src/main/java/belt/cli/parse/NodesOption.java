@@ -5,6 +5,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.Values;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -18,12 +19,20 @@ public final class NodesOption {
 
     /// @throws BeltException.InvalidInput if the command would work on more nodes than the option names
     public static Values apply(Spec spec, Values values) {
-        if (!values.given(Globals.NODES)) {
+        // tune and version have their own --nodes, which shares the variable.
+        if (!values.isSet(Globals.NODES) || !values.given(Globals.NODES) && hasOwnVariable(spec)) {
             return values;
         }
+        if (values.find(Globals.NODES).orElseThrow().isEmpty()) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "--host needs a value: SELECTOR");
+        }
         List<String> syntax = List.of(spec.arguments().split(" +"));
-        if (spec.takesNodes() && values.arguments().size() == syntax.size() - 1) {
+        if (lacksNodes(spec, syntax, values.arguments())) {
             return values.withNodesAsArguments();
+        }
+        if (!values.given(Globals.NODES)) {
+            return values; // arguments override the variable
         }
         for (String selector : selectors(spec, syntax, values.arguments())) {
             if (SEVERAL.matcher(selector).find()) {
@@ -40,6 +49,19 @@ public final class NodesOption {
             }
         }
         return values;
+    }
+
+    private static boolean hasOwnVariable(Spec spec) {
+        return spec.options().stream()
+                .anyMatch(option -> option.variable().equals(Globals.NODES.variable()));
+    }
+
+    private static boolean lacksNodes(Spec spec, List<String> syntax, List<String> arguments) {
+        return spec.takesNodes()
+                ? arguments.size() == syntax.size() - 1
+                : spec.target() == Spec.Target.MACHINES
+                        && arguments.isEmpty()
+                        && syntax.getFirst().startsWith("[");
     }
 
     private static List<String> selectors(Spec spec, List<String> syntax, List<String> arguments) {

@@ -7,6 +7,10 @@ public enum CliProblem implements ProblemCode {
     UNKNOWN_COMMAND("cli.unknown-command", "Run belt help commands to list the commands"),
     UNKNOWN_OPTION("cli.unknown-option", "Add --help to the command to see its options"),
     BAD_ARGUMENTS("cli.bad-arguments", "Add --help to the command to see its arguments"),
+    OTHER_CLUSTER(
+            "cli.other-cluster",
+            "Select one cluster: check --context, BELT_CONTEXT and the cluster file"),
+    UNSUPPORTED_OPTION("cli.unsupported-option", "Omit the option, or unset its variable"),
     UNKNOWN_TOPIC("cli.unknown-topic", "Run belt help topics to list the topics"),
     BAD_FORMAT("cli.bad-format", "Run belt help output to see the output formats"),
     NO_PLAN(

@@ -9,15 +9,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Asks the operator. Only on a terminal; Enter means No. `-y` answers ordinary questions, never a named risk.
 ///
 /// @param io the terminal
 /// @param yes whether `-y` was given
 /// @param accepted the risks of `--accept-risk`
-public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements Prompt {
+/// @param cluster the cluster that the questions are about; it is added to those that do not name it
+public record TerminalPrompt(
+        Io io, boolean yes, List<Risk> accepted, Supplier<Optional<String>> cluster)
+        implements Prompt {
     public TerminalPrompt {
         accepted = List.copyOf(accepted);
+    }
+
+    /// For questions that are not about a cluster.
+    public TerminalPrompt(Io io, boolean yes, List<Risk> accepted) {
+        this(io, yes, accepted, Optional::empty);
     }
 
     /// Asks an ordinary question and returns only if the answer is yes.
@@ -48,7 +58,8 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
         }
         if (!io.terminals().interactive()) {
             throw new BeltException.Refused(
-                            RequestProblem.CONFIRM, "cannot prompt without a terminal: " + question)
+                            RequestProblem.CONFIRM,
+                            "cannot prompt without a terminal: " + withCluster(question))
                     .withDetail("use -y to confirm");
         }
         if (!ask(question, dropTyped)) {
@@ -73,7 +84,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                             "the risk "
                                     + risk.word()
                                     + " was not accepted: "
-                                    + question.replace("; continue?", ""))
+                                    + withCluster(question).replace("; continue?", ""))
                     .withDetail(
                             named
                                     ? "without a terminal, --accept-risk also requires -y"
@@ -103,13 +114,17 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
     public void confirmByName(String question, String name) {
         if (!io.terminals().interactive()) {
             throw new BeltException.Refused(
-                    RequestProblem.CONFIRM, "confirming by name requires a terminal: " + question);
+                    RequestProblem.CONFIRM,
+                    "confirming by name requires a terminal: " + withCluster(question));
         }
         String answer =
                 io.screen()
                         .ask(
                                 io.in(),
-                                VisibleText.of(question) + " Type " + name + " to continue: ",
+                                VisibleText.of(withCluster(question))
+                                        + " Type "
+                                        + name
+                                        + " to continue: ",
                                 true);
         if (!answer.equals(name)) {
             throw declined();
@@ -129,10 +144,11 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
     /// @throws BeltException.Refused if there is no terminal
     @Override
     public String choose(String question, List<String> answers) {
-        String whole = question + " [" + String.join(", ", answers) + "] ";
+        String whole = withCluster(question) + " [" + String.join(", ", answers) + "] ";
         if (!io.terminals().interactive()) {
             throw new BeltException.Refused(
-                    RequestProblem.CONFIRM, "cannot prompt without a terminal: " + question);
+                    RequestProblem.CONFIRM,
+                    "cannot prompt without a terminal: " + withCluster(question));
         }
         String typed = io.screen().ask(io.in(), whole, true).toLowerCase(Locale.ROOT);
         return answers.stream()
@@ -155,8 +171,24 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
     }
 
     private boolean ask(String question, boolean dropTyped) {
-        String answer = io.screen().ask(io.in(), VisibleText.of(question) + " [y/N] ", dropTyped);
+        String answer =
+                io.screen()
+                        .ask(io.in(), VisibleText.of(withCluster(question)) + " [y/N] ", dropTyped);
         return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+    }
+
+    private String withCluster(String question) {
+        return cluster.get()
+                .filter(name -> !namesCluster(question, name))
+                .map(name -> question + " (cluster " + name + ")")
+                .orElse(question);
+    }
+
+    /// A stack or a machine often has the name of its cluster, so the name alone is not enough.
+    private static boolean namesCluster(String question, String name) {
+        return Pattern.compile("\\b(cluster|in|of|to|for) " + Pattern.quote(name) + "(?![\\w-])")
+                .matcher(question)
+                .find();
     }
 
     private static BeltException declined() {

@@ -147,7 +147,7 @@ class MaintenanceIT extends SharedCluster {
                 .doesNotContain("rotating log");
         sh.ok("for node in manager1 manager2; do belt --host $node docker node ls; done");
         // The old copy synchronizes with the mirror while it still can.
-        sh.run("cd old; belt --host manager2 ls --refresh");
+        sh.run("cd old; belt ls --refresh");
 
         sh.ssh("manager2", "rmdir " + BLOCKER);
         assertThat(sh.ok(ROTATE + " 2>&1"))

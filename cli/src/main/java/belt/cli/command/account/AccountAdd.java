@@ -28,6 +28,7 @@ final class AccountAdd implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "account add", "Add a provider account")
+                .target(Spec.Target.NO_CLUSTER)
                 .arguments("NAME PROVIDER KEY=SOURCE…")
                 .options(noCheck)
                 .example(

@@ -26,6 +26,7 @@ final class AccountCheck implements Command {
                         Spec.Group.MACHINES,
                         "account check",
                         "Verify the credentials of provider accounts")
+                .target(Spec.Target.NO_CLUSTER)
                 .arguments("[NAME…]")
                 .example("belt account check", "check all accounts and show their limits")
                 .example("belt account check work", "check one account");

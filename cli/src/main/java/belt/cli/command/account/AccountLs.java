@@ -16,6 +16,7 @@ final class AccountLs implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "account ls", "List provider accounts")
+                .target(Spec.Target.NONE)
                 .example("belt account ls", "show each account and the source of its credentials");
     }
 

@@ -13,6 +13,7 @@ final class AccountRm implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "account rm", "Remove saved provider accounts")
+                .target(Spec.Target.NO_CLUSTER)
                 .arguments("NAME…")
                 .example(
                         "belt account rm work",

@@ -15,6 +15,7 @@ final class Completion implements Command {
                         Spec.Group.BELT,
                         "completion",
                         "Generate a completion script for bash, zsh or fish")
+                .target(Spec.Target.NONE)
                 .arguments("bash|zsh|fish")
                 .example(
                         "eval \"$(belt completion bash)\"",

@@ -11,6 +11,7 @@ final class Expand implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "expand", "Expand patterns into a list of names")
+                .target(Spec.Target.NONE)
                 .arguments("PATTERN…")
                 .example("belt expand 'node[1:4]'", "print node1 to node4, one per line")
                 .example(

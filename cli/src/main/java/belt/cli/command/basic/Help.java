@@ -27,6 +27,7 @@ final class Help implements Command {
                         Spec.Group.BELT,
                         "help",
                         "Show help for a command, manual page or problem code")
+                .target(Spec.Target.NONE)
                 .arguments("[TOPIC…]")
                 .options(search)
                 .example("belt help topics", "list the topics and manual pages")

@@ -11,6 +11,7 @@ final class Manual implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.BELT, "manual", "Print the man page")
+                .target(Spec.Target.NONE)
                 .example("belt manual | man -l -", "open the man page")
                 .unrecorded()
                 .hide();

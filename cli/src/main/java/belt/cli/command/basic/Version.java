@@ -21,6 +21,7 @@ final class Version implements Command {
                         Spec.Group.BELT,
                         "version",
                         "Print the version of belt and of its Java runtime")
+                .target(Spec.Target.CLUSTER)
                 .example(
                         "belt version",
                         "print the versions, such as 0.3.0+1a2b3c4d and Java 25.0.3")

@@ -35,6 +35,7 @@ final class BenchCompare implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.OBSERVE, "bench compare", "Compare two saved benchmark results")
+                .target(Spec.Target.NONE)
                 .arguments("BEFORE AFTER")
                 .example(
                         "belt bench compare before.json after.json",

@@ -29,6 +29,7 @@ final class CertRenew implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "cert renew", "Renew operator and node certificates")
+                .target(Spec.Target.MACHINES)
                 .nodeArguments("[NODE…]")
                 .example(
                         "belt cert renew",

@@ -39,6 +39,7 @@ final class CertStatus implements Command {
                                         Spec.Group.NODES,
                                         "cert verify",
                                         "Check the certificates that nodes present")
+                                .target(Spec.Target.MACHINES)
                                 .nodeArguments("[NODE…]")
                                 .example(
                                         "belt cert verify",

@@ -21,6 +21,7 @@ final class ClusterConfigCommand implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "cluster config", "Print a cluster's configuration")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments("[CLUSTER]")
                 .options(asCommand)
                 .example("belt cluster config", "print the current cluster's configuration as YAML")
@@ -33,7 +34,7 @@ final class ClusterConfigCommand implements Command {
         ClusterState cluster =
                 call.arguments().isEmpty()
                         ? call.cluster()
-                        : call.workspace().require(call.argument(0));
+                        : call.onCluster(call.argument(0)).cluster();
         ClusterConfig config = cluster.config();
         if (call.has(asCommand)) {
             var words = new ArrayList<String>();

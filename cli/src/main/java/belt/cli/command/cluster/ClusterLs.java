@@ -35,6 +35,7 @@ final class ClusterLs implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "cluster ls", "List clusters")
+                .target(Spec.Target.NONE)
                 .options(Globals.WATCH)
                 .example("belt cluster ls", "* marks the current cluster")
                 .unrecorded();

@@ -27,6 +27,7 @@ final class ClusterNew implements Command {
                         Spec.Group.CLUSTERS,
                         "cluster new",
                         "Create the configuration for a new cluster")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments("NAME")
                 .options(driver, define)
                 .example("belt cluster new --driver local demo", "use local machines on this host")
@@ -43,7 +44,9 @@ final class ClusterNew implements Command {
         String provider = type.name();
         var options = Defines.checked(type, call.get(define));
         String name = call.argument(0);
-        return Execution.of(call, PlannedChange.create("cluster", name, "provider " + provider))
+        return Execution.of(
+                        call.onCluster(name),
+                        PlannedChange.create("cluster", name, "provider " + provider))
                 .noting(() -> call.workspace().planned(name))
                 .run(() -> {
                     boolean first = call.workspace().active().isEmpty();

@@ -28,6 +28,7 @@ final class ClusterRm implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "cluster rm", "Remove clusters that have no machines")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments("CLUSTER…")
                 .options(force)
                 .example(
@@ -44,7 +45,8 @@ final class ClusterRm implements Command {
         var contexts = new ArrayList<ClusterContext>();
         for (String name : call.arguments()) { // check all before removing the first
             ClusterContext clusterContext =
-                    ClusterContext.of(call.invocation(), call.workspace().require(name));
+                    ClusterContext.of(
+                            call.onCluster(name).invocation(), call.workspace().require(name));
             requireEmpty(clusterContext);
             contexts.add(clusterContext);
         }

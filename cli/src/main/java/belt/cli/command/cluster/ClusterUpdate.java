@@ -37,6 +37,7 @@ final class ClusterUpdate implements Command {
                         Spec.Group.CLUSTERS,
                         "cluster update",
                         "Update the current cluster's configuration")
+                .target(Spec.Target.CLUSTER)
                 .arguments("[KEY=VALUE…]")
                 .options(driver, define, acceptShared)
                 .example("belt cluster update region=sgp1", "set an option")

@@ -23,6 +23,7 @@ final class RestoreCommand implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "cluster restore", "Restore a cluster from a backup")
+                .target(Spec.Target.MACHINES)
                 .arguments("FILE NODE")
                 .options(trial)
                 .example(

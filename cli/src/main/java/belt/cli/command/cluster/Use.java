@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.workspace.plan.PlannedChange;
@@ -13,6 +14,7 @@ final class Use implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "use", "Set or show the current cluster")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments("[CLUSTER]")
                 .example("belt use demo", "use demo in this directory and its subdirectories")
                 .example("belt use", "print the current cluster")
@@ -26,7 +28,15 @@ final class Use implements Command {
             call.out().answer(Result.of("cluster", name), name);
             return Exit.DONE;
         }
-        String name = call.workspace().require(call.argument(0)).name();
+        String name = call.onCluster(call.argument(0)).cluster().name();
+        call.find(Globals.CONTEXT)
+                .filter(other -> !other.equals(name))
+                .ifPresent(other ->
+                        call.out()
+                                .warn(
+                                        "commands use cluster "
+                                                + other
+                                                + " until you unset BELT_CONTEXT"));
         String before = call.workspace().active().orElse("none");
         return Execution.of(call, PlannedChange.update("cluster", "in use", before + " → " + name))
                 .run(() -> {

@@ -34,6 +34,7 @@ final class ComposeConfig implements Command {
                                 Spec.Group.SERVICES,
                                 "compose config",
                                 "Print a Compose project, merged and with variables resolved")
+                        .target(Spec.Target.NONE)
                         .options(services, volumes, format)
                         .example("belt compose config", "print the project in the long syntax")
                         .example("belt compose config -q", "only validate the files")

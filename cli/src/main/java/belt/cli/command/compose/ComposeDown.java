@@ -55,6 +55,7 @@ final class ComposeDown implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         String name = project.name(call);
         if (call.given(stopTimeout)) {
             call.out()
@@ -89,6 +90,7 @@ final class ComposeDown implements Command {
             warnAboutBinds(call, name, manager);
         }
         return Execution.of(call, changes)
+                .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
                 .guarded(() -> {

@@ -42,6 +42,7 @@ final class ComposeExec implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         ClusterClient manager = call.apis().manager().client();
         String key = call.argument(0);
         ServiceSummary service = project.deployed(call).services(manager, List.of(key)).getFirst();

@@ -41,6 +41,7 @@ final class ComposeRestart implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
         List<ServiceSummary> services =
@@ -71,6 +72,7 @@ final class ComposeRestart implements Command {
                                         "service",
                                         each.name(),
                                         "new containers, with the deployed settings and files"))
+                .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
                 .guarded(

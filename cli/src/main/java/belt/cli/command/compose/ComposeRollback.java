@@ -31,6 +31,7 @@ final class ComposeRollback implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         return rollback.run(call, project.name(call));
     }
 }

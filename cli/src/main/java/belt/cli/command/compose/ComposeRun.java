@@ -67,6 +67,7 @@ final class ComposeRun implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         if (call.given(unsupported)) {
             throw new BeltException.InvalidInput(
                             CliProblem.BAD_ARGUMENTS,

@@ -58,6 +58,7 @@ final class ComposeUp implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        project.requireUnambiguousCluster(call);
         KeyExposureGuard.offerFix(call);
         DeployOptions.Deployment deployment =
                 deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));

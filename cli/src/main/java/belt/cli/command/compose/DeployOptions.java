@@ -64,6 +64,7 @@ final class DeployOptions {
             applications.imageBuilds(logins).check(plan.builds());
             var guard = new RelocationGuard(call, plan.relocation(manager));
             return Execution.of(call, plan.planned())
+                    .namingCluster()
                     .binding(plan.inputs())
                     .showing(call.out()::announce)
                     .guarded(guard, RelocationGuard::confirmUpdate)

@@ -74,6 +74,16 @@ final class ProjectOptions {
         return reader(call).read(targets);
     }
 
+    /// For subcommands that change the project or run something in it.
+    void requireUnambiguousCluster(Call call) {
+        ProjectCluster.requireUnambiguous(
+                call,
+                () ->
+                        ComposeFiles.find(request(call), environment(call))
+                                .map(ComposeFiles::directory)
+                                .orElse(call.io().directory()));
+    }
+
     DeployedProject deployed(Call call) {
         String project = name(call);
         return new ApplicationsWiring(call.invocation()).project(project);

@@ -25,6 +25,7 @@ final class InventoryCommand implements Command {
                         Spec.Group.AUTOMATE,
                         "inventory",
                         "Print the machines as an Ansible inventory")
+                .target(Spec.Target.CLUSTER)
                 .options(list, host)
                 .example("belt inventory --list", "print groups, addresses and key paths as JSON")
                 .example("belt inventory --host web1", "print the variables for one machine")

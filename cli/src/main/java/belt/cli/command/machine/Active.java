@@ -17,6 +17,7 @@ final class Active implements Command {
                         Spec.Group.CLUSTERS,
                         "active",
                         "Set or show the node that receives requests by default")
+                .target(Spec.Target.MACHINES)
                 .arguments("[NODE]")
                 .example("belt active node1", "send future requests to node1")
                 .example("belt active", "print the active node");

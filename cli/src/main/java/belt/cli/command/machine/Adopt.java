@@ -57,6 +57,7 @@ final class Adopt implements Command {
                         Spec.Group.MACHINES,
                         "adopt",
                         "Recover a cluster directory from a manager, a backup or the provider")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments("SOURCE")
                 .options(driver, define, sshKey)
                 .example(
@@ -109,6 +110,10 @@ final class Adopt implements Command {
                     .withRemedy("belt adopt " + TAG + name(call.argument(0)));
         }
         String name = call.argument(0).substring(TAG.length());
+        return adoptByTag(call.onCluster(name), name);
+    }
+
+    private int adoptByTag(Call call, String name) throws InterruptedException {
         Workspace workspace = call.workspace();
         boolean fresh = !workspace.clusters().contains(name);
         if (fresh && call.find(driver).isEmpty()) {
@@ -138,7 +143,9 @@ final class Adopt implements Command {
     }
 
     private static int rebuild(Call call, MirroredFolder copy) throws InterruptedException {
-        call.workspace().planned(copy.name()); // refuses a cluster that is here
+        call.onCluster(copy.name())
+                .workspace()
+                .planned(copy.name()); // refuses a cluster that is here
         return Execution.of(
                         call,
                         PlannedChange.create(

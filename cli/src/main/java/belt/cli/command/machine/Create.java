@@ -79,6 +79,7 @@ final class Create implements Command {
         var options = new ArrayList<Opt<?>>(List.of(desired.all()));
         options.addAll(List.of(bare, join, onFailure, keepFailed, budget));
         return Spec.of(Spec.Group.MACHINES, "create", "Create machines and provision them as nodes")
+                .target(Spec.Target.MACHINES)
                 .arguments("SIZE [PATTERN…]")
                 .options(options.toArray(Opt<?>[]::new))
                 .example(

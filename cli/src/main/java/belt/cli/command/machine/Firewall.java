@@ -65,13 +65,15 @@ final class Firewall implements Command {
     public Spec spec() {
         return (apply
                         ? Spec.of(
-                                Spec.Group.MACHINES,
-                                "firewall apply",
-                                "Update the cluster's cloud firewall")
+                                        Spec.Group.MACHINES,
+                                        "firewall apply",
+                                        "Update the cluster's cloud firewall")
+                                .target(Spec.Target.CLUSTER)
                         : Spec.of(
-                                Spec.Group.MACHINES,
-                                "firewall plan",
-                                "Show the cluster's cloud firewall rules and pending changes"))
+                                        Spec.Group.MACHINES,
+                                        "firewall plan",
+                                        "Show the cluster's cloud firewall rules and pending changes")
+                                .target(Spec.Target.CLUSTER))
                 .options(ranges.admin, ranges.api, ranges.operator, publish)
                 .example(
                         "belt firewall " + (apply ? "apply" : "plan"),

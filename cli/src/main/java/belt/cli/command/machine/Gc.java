@@ -51,6 +51,7 @@ final class Gc implements Command {
                         Spec.Group.MACHINES,
                         "gc",
                         "Find and remove orphaned machines that belt created")
+                .target(Spec.Target.MACHINES)
                 .nodeArguments("[SELECTOR…]")
                 .options(driver, strangers)
                 .example("belt gc --plan", "list orphaned machines with their age and cost")
@@ -60,7 +61,9 @@ final class Gc implements Command {
                         "belt finds machines by their provider tags. Machines from interrupted create operations"
                                 + " are excluded; use belt resume or belt rollback for those. Another operator may be using"
                                 + " a machine that is missing from your inventory, so check its name, cluster and age before"
-                                + " you confirm. To add the machines to your inventory instead, use belt adopt.");
+                                + " you confirm. To add the machines to your inventory instead, use belt adopt.")
+                .note(
+                        "This command covers all clusters in .belt unless you select one with --context.");
     }
 
     @Override
@@ -113,7 +116,12 @@ final class Gc implements Command {
         try (MachineProvider provider = clusterContext.providers().open(name)) {
             type = provider.type();
             for (Machine machine : provider.list(Selection.everythingOfBelt())) {
-                boolean ours = clusters.contains(machine.cluster()) || call.has(strangers);
+                boolean ours =
+                        clusters.contains(machine.cluster())
+                                ? call.find(Globals.CONTEXT)
+                                        .map(machine.cluster()::equals)
+                                        .orElse(true)
+                                : call.has(strangers);
                 boolean lost =
                         !known.contains(machine.provider() + " " + machine.id())
                                 && !underWay.contains(machine.batch());

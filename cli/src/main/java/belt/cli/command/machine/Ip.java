@@ -13,6 +13,7 @@ final class Ip implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "ip", "Print the IP addresses of machines")
+                .target(Spec.Target.MACHINES)
                 .arguments("SELECTOR…")
                 .example("belt ip node2", "print node2's address")
                 .example("ssh root@$(belt ip node2)", "use the address in another command")

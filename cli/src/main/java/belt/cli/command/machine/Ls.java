@@ -26,6 +26,7 @@ final class Ls implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "ls", "List the machines in a cluster")
+                .target(Spec.Target.MACHINES)
                 .arguments("[SELECTOR…]")
                 .example("belt ls", "list all machines in the current cluster")
                 .example("belt ls 'web*' -o wide", "list matching machines with extra columns")

@@ -46,6 +46,7 @@ final class Resume implements Command {
                                         Spec.Group.MACHINES,
                                         "rollback",
                                         "Remove the machines left by interrupted create operations")
+                                .target(Spec.Target.CLUSTER)
                                 .example(
                                         "belt rollback",
                                         "roll back all interrupted operations after confirmation")
@@ -54,6 +55,7 @@ final class Resume implements Command {
                                         Spec.Group.MACHINES,
                                         "resume",
                                         "Resume interrupted create operations")
+                                .target(Spec.Target.CLUSTER)
                                 .options(bare)
                                 .example("belt resume", "resume all operations, oldest first")
                                 .example("belt resume --plan", "list the interrupted operations")

@@ -37,6 +37,7 @@ final class Rm implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "rm", "Remove machines and all their data")
+                .target(Spec.Target.MACHINES)
                 .arguments("SELECTOR…")
                 .example("belt rm node4", "remove a machine after confirmation")
                 .example(

@@ -35,6 +35,7 @@ final class Ssh implements Command {
                         Spec.Group.MACHINES,
                         "ssh",
                         "Log in to a machine, or run a command on machines")
+                .target(Spec.Target.MACHINES)
                 .arguments("SELECTOR [COMMAND…]")
                 .reach(Spec.Reach.SECOND_WORD)
                 .unplannable("the effects of a remote command cannot be predicted")

@@ -37,6 +37,7 @@ final class Status implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "status", "Count the machines by state")
+                .target(Spec.Target.CLUSTER)
                 .options(wait, Globals.WATCH)
                 .example("belt status", "show the current counts")
                 .example(

@@ -26,7 +26,6 @@ import belt.operations.workspace.invocation.Risk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -187,7 +186,10 @@ record OpAttach(CommandRunner runner) implements Command {
         if (!risks.isEmpty()) {
             command.addAll(List.of(Globals.ACCEPT_RISK.longName(), risks));
         }
-        var env = new HashMap<>(call.io().env());
+        var env = call.values().exported(Globals.INHERITED);
+        env.remove(
+                Globals.NODES
+                        .variable()); // it selected the manager to ask, not the nodes to change
         env.put(Globals.YES.variable(), "true"); // asked above
         env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
         return runner.run(command, call.io().withEnv(env));

@@ -9,6 +9,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
+import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.workspace.invocation.Risk;
@@ -23,11 +24,11 @@ import java.util.stream.Collectors;
 /// `belt apply`.
 final class Apply implements Command {
     private final CommandRunner runner;
-    private final Function<List<String>, Optional<Spec>> specs;
+    private final Function<List<String>, Optional<PlannedCommand>> parser;
 
-    Apply(CommandRunner runner, Function<List<String>, Optional<Spec>> specs) {
+    Apply(CommandRunner runner, Function<List<String>, Optional<PlannedCommand>> parser) {
         this.runner = runner;
-        this.specs = specs;
+        this.parser = parser;
     }
 
     @Override
@@ -46,10 +47,18 @@ final class Apply implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Path file = call.io().path(call.argument(0));
-        SavedPlan plan = SavedPlan.read(file);
+        UnusedOptions.rejectLimits(call);
+        SavedPlan saved = SavedPlan.read(file);
         var inputs = new PlanInputs(file, true);
-        requireItsCluster(call, plan);
-        Optional<Spec> command = specs.apply(plan.words());
+        Optional<PlannedCommand> planned = parser.apply(saved.words());
+        planned.ifPresent(each -> each.requireConsistentWith(call));
+        // Version 0.3.0 saved the current cluster even if the command named another one.
+        SavedPlan plan =
+                planned.filter(PlannedCommand::usesCurrentCluster).isPresent()
+                        ? saved
+                        : saved.withoutCluster();
+        requireItsCluster(call, call.find(Globals.CONTEXT).isPresent() ? plan : saved);
+        Optional<Spec> command = planned.map(PlannedCommand::spec);
         var check =
                 new PlanCheck(
                         plan, command.map(Spec::name).orElse(""), call.argument(0), call.out());
@@ -88,7 +97,7 @@ final class Apply implements Command {
             throws InterruptedException {
         SavedPlan plan = check.saved();
         Planner.Result now =
-                new Planner(runner).plan(plan.words(), call.io(), plan.cluster(), inputs);
+                new Planner(runner).plan(words(call, plan), call, plan.cluster(), inputs);
         if (!now.made()) {
             return now.exit();
         }
@@ -119,7 +128,7 @@ final class Apply implements Command {
     }
 
     private int runReviewed(Call call, SavedPlan plan, PlanReview review) {
-        Map<String, String> env = Planner.environment(call.io(), plan.cluster());
+        Map<String, String> env = Planner.environment(call, plan.cluster());
         env.put(Globals.YES.variable(), "true");
         env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
         if (call.given(Globals.QUIET)) {
@@ -133,7 +142,11 @@ final class Apply implements Command {
                             .collect(Collectors.joining(",")));
         }
         return ScopedValue.where(PlanReview.CURRENT, review)
-                .call(() -> runner.run(plan.words(), call.io().withEnv(env)));
+                .call(() -> runner.run(words(call, plan), call.io().withEnv(env)));
+    }
+
+    private static List<String> words(Call call, SavedPlan plan) {
+        return PlannedCommand.withOptions(call, plan.words(), Globals.CONTEXT, Globals.NODES);
     }
 
     private static void requireItsCluster(Call call, SavedPlan plan) {

@@ -12,14 +12,18 @@ import belt.core.BeltException;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// `belt plan`.
 final class PlanCommand implements Command {
     private final Planner planner;
+    private final Function<List<String>, Optional<PlannedCommand>> parser;
     private final Opt<String> save =
             Opt.text("--save", "FILE").help("save the plan to a file for belt apply");
 
-    PlanCommand(CommandRunner runner) {
+    PlanCommand(CommandRunner runner, Function<List<String>, Optional<PlannedCommand>> parser) {
+        this.parser = parser;
         this.planner = new Planner(runner);
     }
 
@@ -31,7 +35,7 @@ final class PlanCommand implements Command {
                         "Preview a command's changes, and optionally save the plan")
                 .arguments("COMMAND…")
                 .reach(Spec.Reach.FIRST_WORD)
-                .options(save)
+                .options(save, Globals.CANARY, Globals.MAX_FAIL)
                 .example("belt plan up demo.yaml", "same as belt up demo.yaml --plan")
                 .example(
                         "belt plan --save big.plan resize 16gb 'mg[0:2]'",
@@ -43,19 +47,35 @@ final class PlanCommand implements Command {
     @Override
     public int run(Call call) {
         List<String> words = call.arguments();
+        // These options limit what the command changes, so they are saved with it.
         List<String> command =
-                words.size() > 1 && words.getFirst().equals("belt")
-                        ? words.subList(1, words.size())
-                        : words;
+                PlannedCommand.withOptions(
+                        call,
+                        words.size() > 1 && words.getFirst().equals("belt")
+                                ? words.subList(1, words.size())
+                                : words,
+                        Globals.NODES,
+                        Globals.CANARY,
+                        Globals.MAX_FAIL);
         boolean kept = call.find(save).isPresent();
         if (kept && !SecretWords.redacted(command).equals(command)) {
             throw new BeltException.InvalidInput(
                     PlanProblem.SECRET, "cannot save the plan: the command line contains a secret");
         }
-        String cluster = call.find(Globals.CONTEXT).or(() -> call.workspace().active()).orElse("");
+        Optional<PlannedCommand> planned = parser.apply(command);
+        planned.ifPresent(each -> each.requireConsistentWith(call));
+        String cluster =
+                planned.filter(PlannedCommand::usesCurrentCluster)
+                        .flatMap(_ -> call.find(Globals.CONTEXT).or(call.workspace()::active))
+                        .orElse("");
         Path file = call.io().path(call.find(save).orElse(""));
         var inputs = new PlanInputs(file, kept);
-        Planner.Result result = planner.plan(command, call.io(), cluster, inputs);
+        Planner.Result result =
+                planner.plan(
+                        PlannedCommand.withOptions(call, command, Globals.CONTEXT),
+                        call,
+                        "",
+                        inputs);
         result.print(call.out());
         if (!result.made()) {
             return result.exit();

@@ -3,7 +3,6 @@ package belt.cli.command.plan;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
-import belt.cli.command.Spec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// Commands about plans.
 ///
 /// @param runner makes a plan, and carries it out
-/// @param specs finds the command that a command line names
-public record PlanCommands(CommandRunner runner, Function<List<String>, Optional<Spec>> specs)
+/// @param parser finds the command that a command line names
+public record PlanCommands(
+        CommandRunner runner, Function<List<String>, Optional<PlannedCommand>> parser)
         implements Catalog {
     @Override
     public List<String> names() {
@@ -23,8 +23,8 @@ public record PlanCommands(CommandRunner runner, Function<List<String>, Optional
     @Override
     public @Nullable Command find(String name) {
         return switch (name) {
-            case "plan" -> new PlanCommand(runner);
-            case "apply" -> new Apply(runner, specs);
+            case "plan" -> new PlanCommand(runner, parser);
+            case "apply" -> new Apply(runner, parser);
             default -> null;
         };
     }

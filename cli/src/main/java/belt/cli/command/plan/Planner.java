@@ -1,5 +1,6 @@
 package belt.cli.command.plan;
 
+import belt.cli.command.Call;
 import belt.cli.command.CommandRunner;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
@@ -10,7 +11,6 @@ import belt.operations.workspace.plan.PlannedChange;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -39,9 +39,10 @@ record Planner(CommandRunner runner) {
         }
     }
 
-    Result plan(List<String> words, Io io, String cluster, PlanInputs inputs) {
+    Result plan(List<String> words, Call call, String cluster, PlanInputs inputs) {
+        Io io = call.io();
         var text = new ByteArrayOutputStream();
-        Map<String, String> env = environment(io, cluster);
+        Map<String, String> env = environment(call, cluster);
         env.put(Globals.PLAN.variable(), "true");
         env.put(Globals.EXIT_CODE.variable(), "true");
         env.put(Globals.OUTPUT.variable(), "table");
@@ -56,8 +57,8 @@ record Planner(CommandRunner runner) {
     }
 
     /// The cluster stays the one that the plan was made for.
-    static Map<String, String> environment(Io io, String cluster) {
-        var env = new HashMap<>(io.env());
+    static Map<String, String> environment(Call call, String cluster) {
+        var env = call.values().exported(Globals.INHERITED);
         if (!cluster.isEmpty()) {
             env.put(Globals.CONTEXT.variable(), cluster);
         }

@@ -16,7 +16,7 @@ import java.util.List;
 
 /// A command with what it would change, in a file.
 ///
-/// @param cluster the cluster's name; empty if none was in use
+/// @param cluster the cluster's name; empty if none was in use, or the command names its own
 /// @param words those behind `belt`
 /// @param lines the plan, as printed
 /// @param inputs the seal of its {@link PlanInputs}; empty in the plan of an older belt
@@ -29,6 +29,10 @@ record SavedPlan(
     /// The command as typed.
     String command() {
         return "belt " + ShellWords.join(words);
+    }
+
+    SavedPlan withoutCluster() {
+        return new SavedPlan("", words, lines, inputs, revision);
     }
 
     void write(Path file) {

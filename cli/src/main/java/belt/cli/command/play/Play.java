@@ -104,6 +104,7 @@ final class Play implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.AUTOMATE, "play", "Run a playbook on machines")
+                .target(Spec.Target.MACHINES)
                 .nodeArguments("FILE [SELECTOR…]")
                 .options(
                         ansible,

@@ -24,6 +24,7 @@ final class Resize implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "resize", "Change the size of machines")
+                .target(Spec.Target.MACHINES)
                 .arguments("SIZE SELECTOR…")
                 .options(Globals.CANARY, Globals.MAX_FAIL)
                 .example(

@@ -58,6 +58,7 @@ final class ProviderCheck implements Command {
                         Spec.Group.BELT,
                         "provider check",
                         "Check a provider's configuration, or run its self-test")
+                .target(Spec.Target.NO_CLUSTER)
                 .arguments("PROVIDER")
                 .options(define, account, selfTest, full, cleanUp, size, otherSize, region, image)
                 .example(

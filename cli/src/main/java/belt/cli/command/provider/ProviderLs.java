@@ -27,6 +27,7 @@ final class ProviderLs implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.BELT, "provider ls", "List providers and their capabilities")
+                .target(Spec.Target.NONE)
                 .example("belt provider ls", "list built-in and external providers")
                 .example("belt provider ls -o wide", "include the paths of external providers")
                 .note(

@@ -126,6 +126,7 @@ final class ServiceCreate implements Command {
         warnOfLateOptions(call);
         PortExposure.of(wanted, List.of()).warnings().forEach(call.out()::warn);
         return Execution.of(call, planned(wanted))
+                .namingCluster()
                 .binding(SpecCodec.SERVICE.toJson(wanted))
                 .guarded(() -> {
                     if (!new ServiceVolumes(wanted).used().isEmpty()) {

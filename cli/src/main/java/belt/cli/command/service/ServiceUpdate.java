@@ -123,6 +123,7 @@ final class ServiceUpdate implements Command {
                                 spec);
         var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
         return Execution.of(call, planned)
+                .namingCluster()
                 .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
                 .guarded(() -> {
                     if (!call.has(rollback)) {

@@ -4,7 +4,9 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
 import belt.cli.command.Exit;
+import belt.cli.command.Globals;
 import belt.cli.command.Spec;
+import belt.cli.term.Io;
 import belt.cli.term.LineInput;
 import belt.core.BeltException;
 import belt.core.ShellWords;
@@ -104,7 +106,8 @@ record Shell(CommandRunner runner) implements Command {
 
     /// On a thread of its own, which Ctrl-C interrupts without ending the shell.
     private int run(Call call, List<String> words) {
-        var command = new FutureTask<>(() -> runner.run(words, call.io()));
+        Io io = call.io().withEnv(call.values().exported(Globals.INHERITED));
+        var command = new FutureTask<>(() -> runner.run(words, io));
         Thread thread = Thread.ofVirtual().name("command").start(command);
         try (var _ = call.interrupts().interrupting(thread)) {
             return command.get();

@@ -44,6 +44,7 @@ public final class RollbackRun {
                         ? RegistryLogins.of(call.io().environment(), rollback.restored())
                         : Map.of();
         return Execution.of(call, plan.planned())
+                .namingCluster()
                 .binding(plan.inputs())
                 .showing(call.out()::announce)
                 .guarded(

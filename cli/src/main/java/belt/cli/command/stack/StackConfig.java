@@ -20,6 +20,7 @@ public final class StackConfig implements Command {
                         Spec.Group.SERVICES,
                         "stack config",
                         "Print merged Compose files with variables resolved")
+                .target(Spec.Target.NONE)
                 .options(compose.files, compose.variables)
                 .example("belt stack config -c compose.yaml", "print the file in the long syntax")
                 .example(

@@ -108,6 +108,7 @@ public final class StackDeploy implements Command {
         applications.imageBuilds(logins).check(plan.builds());
         var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())
+                .namingCluster()
                 .binding(plan.inputs())
                 .showing(call.out()::announce)
                 .guarded(guard, RelocationGuard::confirmUpdate)
@@ -120,6 +121,7 @@ public final class StackDeploy implements Command {
     private static int deployBackups(Call call, StackRun run, StackPlan plan)
             throws InterruptedException {
         return Execution.of(call, plan.planned())
+                .namingCluster()
                 .binding(plan.inputs())
                 .showing(call.out()::announce)
                 .run(() -> {

@@ -42,6 +42,7 @@ final class StackRm implements Command {
             plans.add(StackPlan.removal(name, own));
         }
         return Execution.of(call, plans.stream().flatMap(plan -> plan.planned().stream()).toList())
+                .namingCluster()
                 .showing(call.out()::announce)
                 .run(() -> {
                     for (StackPlan plan : plans) {

@@ -23,6 +23,7 @@ final class Env implements Command {
                         Spec.Group.CLUSTERS,
                         "env",
                         "Print shell commands that connect the Docker CLI to the cluster")
+                .target(Spec.Target.MACHINES)
                 .arguments("[NODE]")
                 .options(shell.opts())
                 .example("eval \"$(belt env)\"", "send docker commands to the cluster")

@@ -40,6 +40,7 @@ final class Init implements Command {
                         Spec.Group.CLUSTERS,
                         swarm ? "swarm init" : "init",
                         "Initialize a cluster on its first manager")
+                .target(Spec.Target.MACHINES)
                 .arguments(swarm ? "[NODE]" : "NODE")
                 .options(pool, maskLength)
                 .example(

@@ -43,6 +43,7 @@ final class Join implements Command {
                         "Join machines to the cluster");
         if (named) {
             spec.arguments("MANAGER SELECTOR…")
+                    .target(Spec.Target.MACHINES)
                     .example("belt swarm join node1 'node[2:4]'", "add three workers")
                     .example("belt swarm join --manager node1 node2", "add a manager");
         } else {

@@ -41,6 +41,7 @@ final class Leave implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "swarm leave", "Make nodes leave the cluster")
+                .target(Spec.Target.MACHINES)
                 .arguments("SELECTOR…")
                 .options(force)
                 .example(

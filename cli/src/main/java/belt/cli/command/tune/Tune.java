@@ -41,6 +41,7 @@ final class Tune implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "tune", "Check and tune kernel parameters on nodes")
+                .target(Spec.Target.MACHINES)
                 .nodeArguments("[SELECTOR…]")
                 .options(nodes, revert)
                 .example("belt tune --plan", "show parameters that differ from the tuning profile")

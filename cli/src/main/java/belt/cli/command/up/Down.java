@@ -16,6 +16,7 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Down implements Command {
                         Spec.Group.START,
                         "down",
                         "Remove the cluster defined in a cluster file, including its machines")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments(FileArgument.SYNTAX)
                 .executingItsPlan()
                 .example("belt down quickstart", "remove the cluster after confirmation")
@@ -41,8 +43,14 @@ final class Down implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterFile file = FileArgument.read(call);
+        return run(call.onClusterOf(file), file);
+    }
+
+    private static int run(Call call, ClusterFile file) throws InterruptedException {
         Workspace workspace = call.workspace();
         if (!workspace.clusters().contains(file.name())) {
+            // A credential hides the other clusters, so this one may well exist.
+            PipelineCredential.refuse(workspace.folder(), "remove the cluster " + file.name());
             call.out().nothingToDo();
             return Exit.DONE;
         }

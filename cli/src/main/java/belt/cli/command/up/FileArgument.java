@@ -19,8 +19,6 @@ import java.util.List;
 final class FileArgument {
     static final String SYNTAX = "[FILE|FOLDER]";
 
-    static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
-
     private FileArgument() {}
 
     /// The command's name and argument, as a lock names its holder.
@@ -29,7 +27,7 @@ final class FileArgument {
     }
 
     private static Path inFolder(Call call, Path folder) {
-        return NAMES.stream()
+        return ClusterFileReader.NAMES.stream()
                 .map(folder::resolve)
                 .filter(Files::exists)
                 .findFirst()

@@ -28,7 +28,9 @@ final class StarterFile {
     static Optional<ClusterFile> offer(Call call) {
         Path directory = call.io().path(call.arguments().isEmpty() ? "." : call.argument(0));
         if (!Files.isDirectory(directory)
-                || FileArgument.NAMES.stream().map(directory::resolve).anyMatch(Files::exists)) {
+                || ClusterFileReader.NAMES.stream()
+                        .map(directory::resolve)
+                        .anyMatch(Files::exists)) {
             return Optional.empty();
         }
         Environment environment = call.io().environment();

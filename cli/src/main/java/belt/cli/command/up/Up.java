@@ -48,6 +48,7 @@ final class Up implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.START, "up", "Create or update a cluster from a cluster file")
+                .target(Spec.Target.NAMED_CLUSTER)
                 .arguments(FileArgument.SYNTAX)
                 .executingItsPlan()
                 .options(registryAuth)
@@ -65,6 +66,10 @@ final class Up implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterFile file = StarterFile.offer(call).orElseGet(() -> FileArgument.read(call));
+        return run(call.onClusterOf(file), file);
+    }
+
+    private int run(Call call, ClusterFile file) throws InterruptedException {
         KeyExposureGuard.offerFix(call);
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =

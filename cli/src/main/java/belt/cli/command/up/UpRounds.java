@@ -155,6 +155,9 @@ final class UpRounds {
                                 file.services().stream()
                                         .map(each -> SpecCodec.SERVICE.toJson(each.wanted()))
                                         .toList());
+        if (call.planning() || plan.isEmpty() && executed.isEmpty()) {
+            execution.namingCluster(); // otherwise the heading below names it
+        }
         if (plan.isEmpty()) {
             if (call.planning() && waiting.isEmpty()) {
                 call.out().remark("nothing to do");

@@ -35,6 +35,7 @@ public final class Repair implements Command {
                         Spec.Group.NODES,
                         "repair",
                         "Reprovision nodes to fix missing or incorrect configuration")
+                .target(Spec.Target.MACHINES)
                 .nodeArguments("NODE…")
                 .options(os)
                 .example(

@@ -49,7 +49,22 @@ public final class ClusterFileReader {
 
     static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
 
+    /// The names of a directory's default cluster file.
+    public static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
+
     private ClusterFileReader() {}
+
+    /// Reads only the cluster's name; empty if the file is unreadable or is not a cluster file.
+    public static Optional<String> findName(Path file) {
+        try {
+            return YamlNode.read(file.toString(), OperatorFile.text(file))
+                            instanceof YamlNode.Mapping keys
+                    ? Optional.ofNullable(keys.get("cluster")).map(YamlNode::text)
+                    : Optional.empty();
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+    }
 
     /// @param maxNames how many names a pattern may make
     /// @throws BeltException.InvalidInput if the file cannot be read or says something that cannot be

@@ -124,7 +124,7 @@ public record PipelineCredential(
 
     /// @param action such as `create a cluster`
     /// @throws BeltException.InvalidInput if the workspace was unpacked from a credential
-    static void refuse(Path workspace, String action) {
+    public static void refuse(Path workspace, String action) {
         if (Files.exists(workspace.resolve(MARKER))) {
             throw new BeltException.InvalidInput(
                             StateProblem.CREDENTIAL,

@@ -14,6 +14,7 @@ final class Help implements Command {
     @Override
     public Spec spec() {
         return Verb.spec("help", "List the machine commands, or show help for one")
+                .target(Spec.Target.NONE)
                 .arguments("[VERB]")
                 .example("belt machine help create", "same as belt machine create --help")
                 .unrecorded();

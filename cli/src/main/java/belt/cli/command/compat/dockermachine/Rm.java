@@ -74,7 +74,8 @@ final class Rm implements Command {
                         new TerminalPrompt(
                                         call.io(),
                                         call.has(force) || call.has(Globals.YES),
-                                        List.of())
+                                        List.of(),
+                                        call::findClusterName)
                                 .confirm("Are you sure?"))
                 .locking(clusterContext, "machine rm")
                 .run(() -> {

@@ -66,7 +66,10 @@ final class Scp implements Command {
         String belt = verb ? "belt machine scp " : "belt scp ";
         String summary = "Copy files between this host and machines, or between machines";
         Spec spec =
-                (verb ? Verb.spec("scp", summary) : Spec.of(Spec.Group.MACHINES, "scp", summary))
+                (verb
+                                ? Verb.spec("scp", summary)
+                                : Spec.of(Spec.Group.MACHINES, "scp", summary)
+                                        .target(Spec.Target.MACHINES))
                         .arguments(verb ? "SOURCE TARGET" : "SOURCE… TARGET")
                         .options(recursive, delta, quiet)
                         .unplannable("the remote files are not examined until they are copied")

@@ -32,6 +32,7 @@ record Verb(Command verb) implements Command {
     static Spec spec(String name, String summary) {
         Spec spec =
                 Spec.of(Spec.Group.DOCKER_MACHINE, "machine " + name, summary)
+                        .target(Spec.Target.MACHINES)
                         .options(DEBUG, STORAGE, NATIVE_SSH, GITHUB, BUGSNAG)
                         .exits(Verb::exit);
         TLS.forEach(spec::options);

@@ -1,6 +1,7 @@
 package belt.cli.command.compat.gateway;
 
 import belt.cli.command.Call;
+import belt.cli.command.Globals;
 import belt.client.Credentials;
 import belt.core.BeltException;
 import belt.gateway.EngineAddress;
@@ -86,7 +87,7 @@ final class Engines {
     }
 
     private Optional<ClusterState> cluster() {
-        return call.workspace().active().isPresent()
+        return call.find(Globals.CONTEXT).or(call.workspace()::active).isPresent()
                 ? Optional.of(call.cluster())
                 : Optional.empty();
     }

@@ -54,6 +54,7 @@ final class Manage implements Command {
                         Spec.Group.SERVICES,
                         "manage",
                         "Expose all nodes as a single Docker host, like classic Swarm")
+                .target(Spec.Target.CLUSTER)
                 .arguments("[DISCOVERY]")
                 .options(host, strategy, filters, clusterOptions, discovery.opt())
                 .options(tls.opts())

@@ -15,6 +15,7 @@ final class SwarmList implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "swarm list", "List the engines of a classic Swarm")
+                .target(Spec.Target.NONE)
                 .arguments("DISCOVERY")
                 .options(discovery.opt())
                 .example(

@@ -23,6 +23,7 @@ final class ImportBelt implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "import belt", "Import clusters from belt 2016")
+                .target(Spec.Target.NO_CLUSTER)
                 .arguments("DIR")
                 .example(
                         "belt import belt ~/swarm2k",

@@ -23,6 +23,7 @@ final class ImportDockerMachine implements Command {
                         Spec.Group.MACHINES,
                         "import docker-machine",
                         "Import machines from Docker Machine")
+                .target(Spec.Target.CLUSTER)
                 .arguments("[DIR]")
                 .example("belt import docker-machine", "import the machines in ~/.docker/machine")
                 .example("belt import docker-machine --plan DIR", "preview the import")

@@ -26,6 +26,7 @@ final class ImportSwarm implements Command {
                         Spec.Group.MACHINES,
                         "import swarm",
                         "Import hosts from a classic Swarm discovery backend")
+                .target(Spec.Target.CLUSTER)
                 .arguments("DISCOVERY")
                 .options(user, discovery.opt())
                 .example(
@@ -41,11 +42,10 @@ final class ImportSwarm implements Command {
     public int run(Call call) throws InterruptedException {
         List<HostPort> engines = discovery.parse(call, call.argument(0)).read();
         if (!call.access().writes()
-                && call.workspace()
-                        .active()
+                && call.findClusterName()
                         .isPresent()) { // an import that may not write only reports
             var planned = new ImportReport();
-            new WorkspaceWiring(ClusterContext.of(call.invocation(), call.cluster()))
+            new WorkspaceWiring(ClusterContext.of(call.invocation(), ImportTarget.of(call)))
                     .swarmImport(planned)
                     .take(engines, call.get(user));
             return ImportTable.print(call, planned);

@@ -1,0 +1,77 @@
+package belt.cli.command;
+
+import belt.cli.problem.CliProblem;
+import belt.core.BeltException;
+import java.util.List;
+
+/// Handles the global options that a command cannot honor. An option that selects a target or limits changes is rejected,
+/// unless the command's result is correct anyway. Other options get a notice.
+public final class UnusedOptions {
+    private UnusedOptions() {}
+
+    /// Runs before the command, and after `--host` has replaced any missing arguments.
+    public static void check(Call call) {
+        Spec spec = call.spec();
+        switch (spec.target()) {
+            case API -> {}
+            case CLUSTER, NAMED_CLUSTER -> {
+                if (call.values().isSet(Globals.NODES)) {
+                    throw unsupported(
+                            call, Globals.NODES, "the command cannot be limited to a node");
+                }
+            }
+            case MACHINES -> reject(call, Globals.NODES, "name the machines in the arguments");
+            case NO_CLUSTER -> {
+                reject(call, Globals.CONTEXT, "the command does not work on a selected cluster");
+                reject(call, Globals.NODES, "the command does not work on a node");
+            }
+            case NONE -> {
+                warn(call, Globals.CONTEXT);
+                warn(call, Globals.NODES);
+            }
+        }
+        if (!spec.noPlan().isEmpty()) {
+            rejectLimits(call);
+        }
+        for (Opt<?> option : Globals.ACCEPTED) {
+            if (!Globals.ALL.contains(option) && !spec.options().contains(option)) {
+                warn(call, option);
+            }
+        }
+    }
+
+    /// Runs before a command changes anything, because it would not stop where the user expects it to.
+    public static void rejectLimits(Call call) {
+        for (Opt<?> option : List.<Opt<?>>of(Globals.CANARY, Globals.MAX_FAIL)) {
+            if (!call.spec().options().contains(option)) {
+                reject(call, option, "the command would not stop after a failure on a node");
+            }
+        }
+    }
+
+    private static void warn(Call call, Opt<?> option) {
+        if (call.given(option)) {
+            call.out().warn(name(option) + " has no effect on belt " + call.spec().name());
+        }
+    }
+
+    private static void reject(Call call, Opt<?> option, String reason) {
+        if (call.given(option)) {
+            throw unsupported(call, option, reason);
+        }
+    }
+
+    private static BeltException unsupported(Call call, Opt<?> option, String reason) {
+        String command = "belt " + call.spec().name();
+        String source = call.given(option) ? name(option) : option.variable();
+        return new BeltException.InvalidInput(
+                        CliProblem.UNSUPPORTED_OPTION,
+                        command + " does not support " + source + ": " + reason)
+                .withDetail("nothing was changed")
+                .withRemedy(command + " --help");
+    }
+
+    private static String name(Opt<?> option) {
+        return option == Globals.NODES ? "--host" : option.longName();
+    }
+}
