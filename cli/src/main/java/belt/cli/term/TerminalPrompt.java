@@ -157,6 +157,13 @@ public record TerminalPrompt(
                 .orElse(answers.getFirst());
     }
 
+    /// Asks for a line of text, whatever `-y` says. Only where there is a terminal.
+    ///
+    /// @return empty for Enter alone, and at the end of the input
+    public String text(String question) {
+        return io.screen().ask(io.in(), VisibleText.of(withCluster(question)) + " ", true);
+    }
+
     /// Asks for a secret without echo, three times at most; `-y` is no answer. Asked once a run: the same question has
     /// the same answer.
     ///

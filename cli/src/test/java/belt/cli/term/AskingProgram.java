@@ -72,6 +72,14 @@ final class AskingProgram {
                 }
             }
         },
+        TEXT("text(String)", "y", true, " ") {
+            @Override
+            void ask(TerminalPrompt prompt) {
+                if (!prompt.text("Sure?").equals("y")) {
+                    throw new BeltException.Refused(RequestProblem.CONFIRM, "the answer is no");
+                }
+            }
+        },
         SECRET("secret(String,Predicate)", "sesame", true, " ") {
             @Override
             void ask(TerminalPrompt prompt) throws InterruptedException {

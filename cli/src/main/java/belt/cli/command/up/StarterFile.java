@@ -1,6 +1,8 @@
 package belt.cli.command.up;
 
 import belt.cli.command.Call;
+import belt.cli.command.Globals;
+import belt.cli.output.Yaml;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.operations.applications.compose.Compose;
@@ -10,22 +12,21 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.state.ClusterName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/// Offers to write `belt.yaml` in a directory that has only a compose file.
+/// Offers to write `belt.yaml` in a directory that has none.
 final class StarterFile {
-    /// The host's own engine may be too old for BuildKit.
-    private static final String BUILDER_IMAGE = "\n    image: current-engine";
-
     private StarterFile() {}
 
     /// @return empty if there is nothing to offer; with `--plan`, the file that would be written
-    static Optional<ClusterFile> offer(Call call) {
+    static Optional<ClusterFile> offer(Call call, StarterOptions options) {
         Path directory = call.io().path(call.arguments().isEmpty() ? "." : call.argument(0));
         if (!Files.isDirectory(directory)
                 || ClusterFileReader.NAMES.stream()
@@ -34,52 +35,58 @@ final class StarterFile {
             return Optional.empty();
         }
         Environment environment = call.io().environment();
-        return ComposeFiles.find(ComposeFiles.Request.in(directory), environment)
-                .map(files ->
-                        write(
-                                call,
-                                directory.resolve("belt.yaml"),
-                                new ProjectReader(files, environment).read(List.of())));
-    }
-
-    private static ClusterFile write(Call call, Path path, Compose project) {
-        if (!call.workspace().clusters().isEmpty()) {
+        Optional<Compose> project =
+                ComposeFiles.find(ComposeFiles.Request.in(directory), environment)
+                        .map(files -> new ProjectReader(files, environment).read(List.of()));
+        if (project.isEmpty() && !options.hasDestination(call)) {
+            return Optional.empty();
+        }
+        if (!call.workspace().clusters().isEmpty() && !options.hasDestination(call)) {
             throw new BeltException.InvalidInput(
-                            FileProblem.UNREADABLE, "there is no belt.yaml in " + path.getParent())
+                            FileProblem.UNREADABLE, "there is no belt.yaml in " + directory)
                     .withDetail(
-                            "you can run the Compose file in that directory on your existing cluster")
+                            "you can run the Compose file in that directory on your existing cluster, or create another cluster with --provider or --server")
                     .withRemedy("belt compose up -d");
         }
+        String name =
+                call.find(Globals.CONTEXT)
+                        .orElseGet(() ->
+                                ClusterName.derive(
+                                        project.map(Compose::name)
+                                                .orElse(directory.toFile().getName())));
+        call.workspace().planned(name); // rejects a name that is invalid or taken
+        StarterOptions.FirstMachine machine =
+                options.choose(call, project.filter(each -> !each.builds().isEmpty()).isPresent());
         String text =
-                """
-                cluster: %s
-                provider: local
-                machines:
-                  - name: node1
-                    role: manager
-                    size: 2gb%s
-                project: .
-                """
-                        .formatted(
-                                project.name().replace('.', '-'),
-                                project.builds().isEmpty() ? "" : BUILDER_IMAGE);
-        call.out()
-                .say(
-                        "This directory has a Compose file but no belt.yaml. The following belt.yaml runs the"
-                                + " project on a local machine:");
+                Yaml.text(Map.of("cluster", name))
+                        + Yaml.text(Map.of("provider", machine.destination().provider().name()))
+                        + "machines:\n"
+                        + Yaml.text(List.of(machine.keys())).indent(2)
+                        + (project.isPresent() ? "project: .\n" : "");
+        Path path = directory.resolve("belt.yaml");
+        ClusterFile file = ClusterFileReader.parse(path.toString(), text);
+        String introduction =
+                project.isPresent()
+                        ? "This directory has a Compose file but no belt.yaml. The following belt.yaml runs the project on "
+                        : "The following belt.yaml creates a cluster on ";
+        call.out().say(introduction + machine.destination().description() + ":");
         text.indent(2).lines().forEach(call.out()::say);
         if (call.access().writes()) {
-            call.prompt().confirm("Write " + path + "?");
-            try {
-                call.io().environment().expectFile(path);
-                Files.writeString(path, text, StandardOpenOption.CREATE_NEW);
-            } catch (IOException e) {
-                throw new BeltException.OperationFailed(
-                        FileProblem.UNREADABLE,
-                        "cannot write " + path + ": " + FileFailure.reason(e),
-                        e);
-            }
+            call.onCluster(name).prompt().confirm("Write " + path + "?");
+            call.io().environment().expectFile(path);
+            write(path, text);
         }
-        return ClusterFileReader.parse(path.toString(), text);
+        return Optional.of(file);
+    }
+
+    private static void write(Path path, String text) {
+        try {
+            Files.writeString(path, text, StandardOpenOption.CREATE_NEW);
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(
+                    FileProblem.UNREADABLE,
+                    "cannot write " + path + ": " + FileFailure.reason(e),
+                    e);
+        }
     }
 }

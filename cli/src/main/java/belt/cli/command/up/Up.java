@@ -9,6 +9,7 @@ import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
+import belt.cli.command.UnusedOptions;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -39,6 +40,7 @@ final class Up implements Command {
                     .help(
                             "send your registry credentials to the nodes for images in Compose files");
 
+    private final StarterOptions starter = new StarterOptions();
     private final UpRounds.PlanExecutor executor;
 
     Up(UpRounds.PlanExecutor executor) {
@@ -47,25 +49,36 @@ final class Up implements Command {
 
     @Override
     public Spec spec() {
-        return Spec.of(Spec.Group.START, "up", "Create or update a cluster from a cluster file")
-                .target(Spec.Target.NAMED_CLUSTER)
-                .arguments(FileArgument.SYNTAX)
-                .executingItsPlan()
-                .options(registryAuth)
-                .example("belt up", "apply belt.yaml in the current directory")
-                .example("belt up quickstart", "start the bundled example")
-                .example("belt up -y prod.yaml", "apply a file without prompting")
-                .example("belt up --plan", "preview the changes")
-                .note(
-                        "belt applies the file and waits until every service is running. Run the command again to"
-                                + " apply edits or resume after an interruption. Settings that are not defined in"
-                                + " the file are reported and preserved, except that Compose services are reset to match their"
-                                + " Compose files. For the file format, see belt help belt.yaml.");
+        Spec spec =
+                Spec.of(Spec.Group.START, "up", "Create or update a cluster from a cluster file")
+                        .target(Spec.Target.NAMED_CLUSTER)
+                        .arguments(FileArgument.SYNTAX)
+                        .executingItsPlan()
+                        .options(registryAuth)
+                        .example("belt up", "apply belt.yaml in the current directory")
+                        .example("belt up quickstart", "start the bundled example")
+                        .example(
+                                "belt up --server admin@203.0.113.7",
+                                "write belt.yaml for a server, then apply it")
+                        .example("belt up -y prod.yaml", "apply a file without prompting")
+                        .example("belt up --plan", "preview the changes")
+                        .note(
+                                "belt applies the file and waits until every service is running. Run the command again to"
+                                        + " apply edits or resume after an interruption. Settings that are not defined in"
+                                        + " the file are reported and preserved, except that Compose services are reset to match their"
+                                        + " Compose files. For the file format, see belt help belt.yaml.")
+                        .note(
+                                "In a Compose project without belt.yaml, belt asks where to run it and writes the file."
+                                        + " Use --provider or --server to answer in advance. With -y alone, belt uses this computer.");
+        return starter.addTo(spec);
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterFile file = StarterFile.offer(call).orElseGet(() -> FileArgument.read(call));
+        UnusedOptions.rejectLimits(call); // before belt.yaml is written
+        ClusterFile file =
+                StarterFile.offer(call, starter).orElseGet(() -> FileArgument.read(call));
+        starter.requireConsistent(call, file);
         return run(call.onClusterOf(file), file);
     }
 
