@@ -8,6 +8,7 @@ import belt.provider.Answers;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
+import belt.provider.DefaultImage;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
 import belt.provider.ImageOffer;
@@ -159,9 +160,9 @@ final class AwsProvider implements MachineProvider {
 
     @Override
     public CreatePlan plan(CreateRequest request) throws InterruptedException {
-        Set<String> existing =
-                list(Selection.cluster()).stream().map(Machine::name).collect(Collectors.toSet());
-        return planner.plan(request, existing);
+        List<Machine> machines = list(Selection.cluster());
+        Set<String> existing = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        return planner.plan(request, existing, DefaultImage.staysUbuntu(machines));
     }
 
     @Override

@@ -64,7 +64,6 @@ final class Images {
                             "x86_64",
                             "ec2-user",
                             "Amazon Linux 2023"));
-    private static final Release DEFAULT_RELEASE = KNOWN.getFirst();
 
     /// A resolved image.
     ///
@@ -83,14 +82,14 @@ final class Images {
 
     /// Resolves a word.
     ///
-    /// @param word an `ami-…`, a known word in any of its spellings (`ubuntu-24-04-x64` too); empty for the default
+    /// @param word an `ami-…`, a known word in any of its spellings (`ubuntu-24-04-x64` too)
     /// @param architecture the size's: `x86_64` or `arm64`
     static Found require(Ec2Region region, String word, String architecture)
             throws InterruptedException {
         if (word.startsWith("ami-")) {
             return byId(region, word, architecture);
         }
-        Release system = word.isEmpty() ? DEFAULT_RELEASE : known(word);
+        Release system = known(word);
         String arch = architecture.equals("x86_64") ? system.amd64() : architecture;
         String pattern = system.pattern().formatted(arch);
         DescribeImagesResponse answer =

@@ -71,7 +71,8 @@ final class Planner {
             CreatePlan.Platform platform,
             boolean deprecatedImage) {}
 
-    CreatePlan plan(CreateRequest request, Set<String> existing) throws InterruptedException {
+    CreatePlan plan(CreateRequest request, Set<String> existing, boolean staysUbuntu)
+            throws InterruptedException {
         MachineSpec spec = withNodeLabels(withUserData(request.spec()));
         Tags.check(spec, settings);
         settings.options().requireReadable("ssh-keypath");
@@ -86,7 +87,7 @@ final class Planner {
         }
         var sites = new HashMap<String, Site>();
         for (String name : where) {
-            sites.put(name, site(regions.of(name), spec));
+            sites.put(name, site(regions.of(name), withImage(spec, name, staysUbuntu)));
         }
         var batches = new ArrayList<Batch>();
         List<String> notes = notes(sites);
@@ -114,6 +115,19 @@ final class Planner {
                 TOGETHER,
                 notes,
                 sites.values().stream().map(Site::platform).findAny());
+    }
+
+    /// Ubuntu also stays the default where options were written for its image, and in the partitions without Debian's account.
+    private MachineSpec withImage(MachineSpec spec, String region, boolean staysUbuntu) {
+        boolean ubuntu =
+                staysUbuntu
+                        || settings.options().get("ssh-user", "").equals("ubuntu")
+                        || settings.options().get("device-name", "").equals("/dev/sda1")
+                        || region.matches("(cn|us-gov)-.*");
+        return spec.image().isEmpty()
+                ? spec.withImage(
+                        settings.options().get("ami", ubuntu ? "ubuntu-24.04" : "debian-13"))
+                : spec;
     }
 
     /// A machine that replaces a spot instance has that one's labels, and need not be one itself.
@@ -235,9 +249,8 @@ final class Planner {
                 types.require(
                         region, desired.size().isEmpty() && size.equals("t3.micro") ? "1gb" : size);
         types.requireOffered(region, type);
-        String word =
-                desired.image().isEmpty() ? settings.options().get("ami", "") : desired.image();
-        Images.Found image = Images.require(region, word, type.architecture());
+
+        Images.Found image = Images.require(region, desired.image(), type.architecture());
         List<Network.Place> places =
                 new Network(settings, types.offerings(region, type.name())).places(region);
         new Keys(context.cluster(), settings).check(region);

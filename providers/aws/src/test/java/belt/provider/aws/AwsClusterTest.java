@@ -149,8 +149,8 @@ class AwsClusterTest {
                             .findFirst()
                             .orElseThrow();
             assertThat(machine.batch()).isEqualTo(plan.batches().getFirst().id());
-            assertThat(machine.image()).isEqualTo("ubuntu-24.04");
-            assertThat(machine.ssh().user()).isEqualTo("ubuntu");
+            assertThat(machine.image()).isEqualTo("debian-13");
+            assertThat(machine.ssh().user()).isEqualTo("admin");
             assertThat(machine.memoryBytes()).isEqualTo(1L << 30);
             assertThat(machine.cpus()).isEqualTo(2);
             assertThat(machine.addresses().getFirst()).startsWith("127.3.");

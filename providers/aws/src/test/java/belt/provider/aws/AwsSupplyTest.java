@@ -169,7 +169,7 @@ class AwsSupplyTest {
             provider = bed.open(Map.of());
             notes.addAll(provider.plan(request("w1")).notes());
         }
-        assertThat(notes).anyMatch(note -> note.contains("ubuntu-24.04 is deprecated"));
+        assertThat(notes).anyMatch(note -> note.contains("debian-13 is deprecated"));
         assertThat(order("w1").getFirst().spec().size()).isEqualTo("t3a.micro");
         assertThatThrownBy(() -> provider.plan(request("w2").withSpec(Ec2Bed.spec())))
                 .hasMessageContaining("does not offer t3.micro");
@@ -195,5 +195,13 @@ class AwsSupplyTest {
         bed.clock().advance(Duration.ofMinutes(1));
         assertThat(provider.list(Selection.cluster()).getFirst().pricePerHour())
                 .isEqualByComparingTo("0.008");
+    }
+
+    @Test
+    void aClusterFromAnEarlierVersionKeepsUbuntu() throws InterruptedException {
+        CreateRequest first = request("w1").withSpec(Ec2Bed.spec().withImage("ubuntu-24.04"));
+        launch(provider.prepare(provider.plan(first)).batches().getFirst());
+        assertThat(provider.plan(request("w2")).platform().orElseThrow().image())
+                .isEqualTo("ubuntu-24.04");
     }
 }

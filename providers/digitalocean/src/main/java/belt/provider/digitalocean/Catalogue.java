@@ -212,18 +212,19 @@ final class Catalogue {
         return all;
     }
 
-    /// The default image, or the next Ubuntu LTS release once DigitalOcean has removed it.
-    Image defaultImage() throws InterruptedException {
-        Optional<Image> image = vendor.image(Settings.DEFAULT_IMAGE);
+    /// The default image, or the next long-term release of its system once DigitalOcean has removed it.
+    Image defaultImage(String slug) throws InterruptedException {
+        String releases =
+                slug.startsWith("debian") ? "debian-\\d\\d-x64" : "ubuntu-\\d[02468]-04-x64";
+        Optional<Image> image = vendor.image(slug);
         if (image.isEmpty()) {
             image =
                     vendor.distributions().stream()
                             .filter(each ->
-                                    word(each).matches("ubuntu-\\d[02468]-04-x64")
-                                            && word(each).compareTo(Settings.DEFAULT_IMAGE) > 0)
+                                    word(each).matches(releases) && word(each).compareTo(slug) > 0)
                             .min(Comparator.comparing(Catalogue::word));
         }
-        return image.isPresent() ? image.get() : requireImage(Settings.DEFAULT_IMAGE);
+        return image.isPresent() ? image.get() : requireImage(slug);
     }
 
     /// An image by slug, id, or the name of one of the account's own; it must exist in this region.

@@ -8,6 +8,7 @@ import belt.provider.Batch;
 import belt.provider.CloudProvider;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
+import belt.provider.DefaultImage;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
 import belt.provider.ImageOffer;
@@ -128,9 +129,9 @@ final class DigitalOceanProvider extends CloudProvider {
 
     @Override
     public CreatePlan plan(CreateRequest request) throws InterruptedException {
-        Set<String> there =
-                list(Selection.cluster()).stream().map(Machine::name).collect(Collectors.toSet());
-        return planner.plan(request, there);
+        List<Machine> machines = list(Selection.cluster());
+        Set<String> there = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        return planner.plan(request, there, DefaultImage.staysUbuntu(machines));
     }
 
     @Override

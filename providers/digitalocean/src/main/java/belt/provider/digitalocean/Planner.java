@@ -44,7 +44,8 @@ final class Planner {
         this.keys = keys;
     }
 
-    CreatePlan plan(CreateRequest request, Set<String> there) throws InterruptedException {
+    CreatePlan plan(CreateRequest request, Set<String> there, boolean staysUbuntu)
+            throws InterruptedException {
         MachineSpec asked = request.spec();
         check(request);
         // The default stands for its memory, so that it outlives its slug.
@@ -60,11 +61,13 @@ final class Planner {
         for (String region : regions(request)) {
             places.add(catalogue.requireRegion(region, size));
         }
+        String usual = staysUbuntu ? Settings.FORMER_DEFAULT_IMAGE : Settings.DEFAULT_IMAGE;
         boolean byDefault =
-                asked.image().isEmpty() && settings.image().equals(Settings.DEFAULT_IMAGE);
+                asked.image().isEmpty()
+                        && (settings.image().isEmpty() || settings.image().equals(usual));
         Image image =
                 byDefault
-                        ? catalogue.defaultImage()
+                        ? catalogue.defaultImage(usual)
                         : catalogue.requireImage(or(asked.image(), settings.image()));
         MachineSpec spec =
                 asked.withSize(size.size().text())
@@ -92,10 +95,10 @@ final class Planner {
         if (settings.backups()) {
             notes.add("prices include 30% for daily backups");
         }
-        if (byDefault && !spec.image().equals(Settings.DEFAULT_IMAGE)) {
+        if (byDefault && !spec.image().equals(usual)) {
             notes.add(
                     "DigitalOcean no longer offers "
-                            + Settings.DEFAULT_IMAGE
+                            + usual
                             + "; new machines get "
                             + spec.image());
         }

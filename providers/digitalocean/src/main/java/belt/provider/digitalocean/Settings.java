@@ -46,7 +46,8 @@ record Settings(
     static final URI VENDOR = URI.create("https://api.digitalocean.com");
     static final String TOKEN = "access-token";
     static final String DEFAULT_SIZE = "s-1vcpu-1gb";
-    static final String DEFAULT_IMAGE = "ubuntu-24-04-x64";
+    static final String DEFAULT_IMAGE = "debian-13-x64";
+    static final String FORMER_DEFAULT_IMAGE = "ubuntu-24-04-x64";
     private static final String TAG = "[a-zA-Z0-9_:-]{1,255}";
 
     static final List<ProviderOption> OPTIONS =
@@ -60,8 +61,10 @@ record Settings(
                     ProviderOptions.CA_BUNDLE,
                     option("region", "region").usually("nyc3"),
                     option("size", "default droplet size").usually(DEFAULT_SIZE),
-                    option("image", "image slug or ID, or the name of a custom image")
-                            .usually(DEFAULT_IMAGE),
+                    option(
+                            "image",
+                            "image slug or ID, or the name of a custom image; a new cluster uses "
+                                    + DEFAULT_IMAGE),
                     option("ssh-user", "SSH user").usually("root"),
                     option("ssh-port", "SSH port").usually("22"),
                     option("ssh-key-fingerprint", "existing SSH key to use; belt never removes it"),

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.provider.CreateRequest;
+import belt.provider.DefaultImage;
 import belt.provider.MachineSpec;
+import belt.provider.Selection;
 import belt.provider.digitalocean.testkit.Faults;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,10 +61,10 @@ class DigitalOceanSupplyTest {
     @Test
     void theDefaultsOutliveTheirSizeAndImage() throws InterruptedException {
         bed.ocean.restrictSize("s-1vcpu-1gb");
-        bed.ocean.retireImage("ubuntu-24-04-x64");
+        bed.ocean.retireImage("debian-13-x64");
         assertThat(resolve("", ""))
                 .extracting(MachineSpec::size, MachineSpec::image)
-                .containsExactly("s-1vcpu-1gb-amd", "ubuntu-26-04-x64");
+                .containsExactly("s-1vcpu-1gb-amd", "debian-14-x64");
         assertThatThrownBy(() -> resolve("s-1vcpu-1gb", ""))
                 .hasMessageContaining("no longer offers");
     }
@@ -85,5 +87,30 @@ class DigitalOceanSupplyTest {
         bed.provider = bed.open(Map.of("backups", "true"));
         assertThat(bed.planned(1).price().orElseThrow().perMonth()).isEqualByComparingTo("7.8");
         assertThat(bed.made(1).getFirst().pricePerHour()).isEqualByComparingTo("0.011609");
+    }
+
+    @Test
+    void aClusterFromAnEarlierVersionKeepsUbuntu() throws InterruptedException {
+        assertThat(resolve("", "").image()).isEqualTo("debian-13-x64");
+        create(OceanBed.SPEC.withImage("ubuntu-24-04-x64"));
+        assertThat(resolve("", "").image()).isEqualTo("ubuntu-24-04-x64");
+        bed.ocean.retireImage("ubuntu-24-04-x64");
+        assertThat(resolve("", "").image()).isEqualTo("ubuntu-26-04-x64");
+    }
+
+    @Test
+    void oneUbuntuMachineDoesNotChangeTheDefaultOfANewCluster() throws InterruptedException {
+        create(
+                OceanBed.SPEC
+                        .withImage("ubuntu-24-04-x64")
+                        .withLabels(DefaultImage.labels("digitalocean", List.of())));
+        assertThat(bed.provider.list(Selection.cluster())).hasSize(1);
+        assertThat(resolve("", "").image()).isEqualTo("debian-13-x64");
+    }
+
+    private void create(MachineSpec spec) throws InterruptedException {
+        var plan = bed.provider.plan(CreateRequest.of(List.of("first"), spec));
+        bed.provider.create(bed.provider.prepare(plan).batches().getFirst(), _ -> {});
+        bed.clock.advance(Duration.ofMinutes(1));
     }
 }

@@ -59,6 +59,20 @@ final class FakeRegion {
         image("noble-24.04", "20260612", "amd64", "x86_64", canonical);
         image("noble-24.04", "20260612", "arm64", "arm64", canonical);
         image("jammy-22.04", "20260601", "amd64", "x86_64", canonical);
+        debianImage("amd64", "x86_64");
+        debianImage("arm64", "arm64");
+    }
+
+    private void debianImage(String arch, String architecture) {
+        String id = id("ami");
+        images.put(
+                id,
+                new Image(
+                        id,
+                        "debian-13-" + arch + "-20260601-2496",
+                        "136693071363",
+                        architecture,
+                        "2026-06-01T08:00:00.000Z"));
     }
 
     boolean offers(String type, String zone) {

@@ -92,12 +92,13 @@ final class Catalogue {
         sizes.set(sizes.indexOf(size), size.onlyIn(regions));
     }
 
-    /// Publishes the next Ubuntu releases and removes an image.
+    /// Publishes the next releases and removes an image.
     void retireImage(String slug) {
         images.removeIf(image -> image.slug().equals(slug));
         if (image("ubuntu-26-04-x64").isEmpty()) {
             images.add(
                     new Image(226000001, "ubuntu-26-04-x64", "26.04 (LTS) x64", "Ubuntu", 7, true));
+            images.add(new Image(226000003, "debian-14-x64", "14 x64", "Debian", 7, true));
             images.add(new Image(226000002, "ubuntu-26-10-x64", "26.10 x64", "Ubuntu", 7, true));
         }
     }
