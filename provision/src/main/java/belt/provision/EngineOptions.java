@@ -1,17 +1,89 @@
 package belt.provision;
 
+import belt.core.Secret;
+import belt.core.json.Json;
 import belt.provision.system.Proxy;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// What the operator wants of a new node's engine. The machine keeps it, so later runs need not repeat it.
+/// What the operator wants of a node's engine. The machine keeps it, so later runs need not repeat it.
 ///
 /// @param settings entries for `daemon.json`
 /// @param proxy for its images, and for the machine's packages
-public record EngineOptions(Map<String, Object> settings, Proxy proxy) {
+/// @param declared whether they come from a cluster file, and so replace the options that it declared before
+public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean declared) {
     public static final EngineOptions NONE = new EngineOptions(Map.of(), Proxy.NONE);
 
     public EngineOptions {
         settings = new LinkedHashMap<>(settings);
+    }
+
+    public EngineOptions(Map<String, Object> settings, Proxy proxy) {
+        this(settings, proxy, false);
+    }
+
+    /// Reads declared options from their {@link #text}.
+    public static EngineOptions parse(String text) {
+        Map<String, @Nullable Object> json = EngineSettings.parse("engine options", text);
+        var settings = new LinkedHashMap<String, Object>();
+        if (json.get("settings") instanceof Map<?, ?> stored) {
+            stored.forEach((key, value) ->
+                    settings.put(String.valueOf(key), Objects.requireNonNull(value)));
+        }
+        var variables = new LinkedHashMap<String, Secret>();
+        if (json.get("env") instanceof Map<?, ?> stored) {
+            stored.forEach((key, value) ->
+                    variables.put(String.valueOf(key), Secret.of(String.valueOf(value))));
+        }
+        return new EngineOptions(settings, new Proxy(variables), true);
+    }
+
+    /// The stored form of declared options, whose proxy has no password: JSON with sorted keys, or empty if there are none.
+    public String text() {
+        return settings.isEmpty() && !proxy.isSet()
+                ? ""
+                : Json.compact(
+                        new TreeMap<String, Object>(
+                                Map.of("settings", new TreeMap<>(settings), "env", variables())));
+    }
+
+    /// A line for each declared option that differs from earlier ones.
+    public List<String> changesFrom(EngineOptions earlier) {
+        List<String> before = earlier.lines();
+        List<String> after = lines();
+        return Stream.concat(
+                        before.stream()
+                                .filter(line -> !after.contains(line))
+                                .map(line -> "- " + line),
+                        after.stream()
+                                .filter(line -> !before.contains(line))
+                                .map(line -> "+ " + line))
+                .toList();
+    }
+
+    private List<String> lines() {
+        var all = new TreeMap<>(settings);
+        all.putAll(variables());
+        return all.entrySet().stream()
+                .map(each -> each.getKey() + ": " + Json.spaced(each.getValue()))
+                .toList();
+    }
+
+    private Map<String, String> variables() {
+        var variables = new TreeMap<String, String>();
+        proxy.variables().forEach((name, value) -> variables.put(name, value.reveal()));
+        return variables;
+    }
+
+    /// The engine labels among the settings, `key=value`.
+    List<String> labels() {
+        return settings.get("labels") instanceof List<?> labels
+                ? labels.stream().map(String::valueOf).toList()
+                : List.of();
     }
 }

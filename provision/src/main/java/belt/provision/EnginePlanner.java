@@ -81,6 +81,15 @@ final class EnginePlanner {
         notes.addAll(settings.notes());
         saysHosts = settings.hasHosts();
         options(files, folders, steps, renderer);
+        needsRestart |= spec.software().engine().options().declared() && settings.changed();
+        if (declaresOthers() && has(HostFacts.EngineTrait.OTHER_CONFIG)) {
+            throw new BeltException.Conflict(
+                            ProvisionProblem.ENGINE_OPTION,
+                            spec.name()
+                                    + ": its engine has a --config-file, which belt does not edit")
+                    .withDetail(
+                            "the machine was not changed; move the engine options from the cluster file to that file");
+        }
         if (has(HostFacts.EngineTrait.OTHER_CONFIG)) {
             warnings.add(
                     "its engine has a --config-file, which belt does not edit: set live-restore and your options there");
@@ -130,6 +139,13 @@ final class EnginePlanner {
                 : system.flatMap(SystemRelease::buildx);
     }
 
+    /// Whether a cluster file declares other options than it last applied.
+    private boolean declaresOthers() {
+        EngineOptions options = spec.software().engine().options();
+        return options.declared()
+                && !options.text().equals(EngineSettings.lastDeclared(facts).text());
+    }
+
     private boolean has(HostFacts.EngineTrait trait) {
         return facts.engine().traits().contains(trait);
     }
@@ -139,14 +155,23 @@ final class EnginePlanner {
     private void options(
             FileWriter files, FolderMaker folders, List<Step> steps, NodeFileRenderer renderer) {
         EngineOptions options = spec.software().engine().options();
-        boolean given = !options.equals(EngineOptions.NONE);
+        boolean given = !options.declared() && !options.equals(EngineOptions.NONE);
         if (given) {
             files.write(NodePaths.ENGINE_OPTIONS, Json.compact(options.settings()), 0600);
         }
-        needsRestart = given || facts.files().containsKey(NodePaths.ENGINE_OPTIONS);
+        needsRestart =
+                given || declaresOthers() || facts.files().containsKey(NodePaths.ENGINE_OPTIONS);
         hasProxy = facts.files().containsKey(Proxy.FILE);
+        boolean withdrawn =
+                options.declared()
+                        && !options.proxy().isSet()
+                        && EngineSettings.lastDeclared(facts).proxy().isSet();
+        if (withdrawn) {
+            steps.add(new Step.Remove(List.of(Proxy.FILE)));
+            hasProxy = false;
+        }
         Proxy proxy =
-                options.proxy().isSet() || hasProxy || facts.engine().installed()
+                options.proxy().isSet() || hasProxy || facts.engine().installed() && !withdrawn
                         ? options.proxy()
                         : Proxy.parse(facts.content(Proxy.SYSTEM_FILE).orElse(""));
         if (proxy.isSet()) {
@@ -249,6 +274,13 @@ final class EnginePlanner {
             steps.add(new Step.WriteFile(NodePaths.ENGINE_CONFIG_NEXT, text, 0600));
             steps.add(useConfig());
         });
+        if (declaresOthers()) { // only now, so that an interrupted change is repeated
+            steps.add(
+                    new Step.WriteFile(
+                            NodePaths.ENGINE_DECLARED,
+                            spec.software().engine().options().text() + "\n",
+                            0600));
+        }
         boolean runs = facts.engine().running();
         boolean enabled = !systemd || facts.engine().unitEnabled();
         if (!runs || !enabled) {

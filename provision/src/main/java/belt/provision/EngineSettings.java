@@ -41,8 +41,15 @@ record EngineSettings(
     static EngineSettings of(HostFacts facts, NodeSpec spec) {
         Optional<String> existing = facts.content(NodePaths.ENGINE_CONFIG);
         Map<String, @Nullable Object> before = parse(spec.name(), existing.orElse("{}"));
-        Map<String, @Nullable Object> after =
-                merged(withOptions(before, facts, spec), spec.labels());
+        EngineOptions options = spec.software().engine().options();
+        Map<String, @Nullable Object> kept =
+                options.declared() ? withoutReplaced(before, lastDeclared(facts), options) : before;
+        Map<String, @Nullable Object> after = merged(withOptions(kept, facts, spec), spec.labels());
+        if (options.declared()
+                && (facts.engine().running()
+                        || facts.engine().installed() && existing.isPresent())) {
+            requireSameStorage(spec.name(), before, after);
+        }
         Set<String> flags = facts.engine().flags();
         // also what an earlier version wrote; belt's limits are those of its own log driver
         merged(Map.of(), spec.labels())
@@ -68,9 +75,63 @@ record EngineSettings(
                 notes);
     }
 
+    /// The options that a cluster file last applied to a machine.
+    static EngineOptions lastDeclared(HostFacts facts) {
+        return EngineOptions.parse(facts.content(NodePaths.ENGINE_DECLARED).orElse(""));
+    }
+
+    /// Removes the settings that declared options replace: those declared earlier, and belt's defaults. The owner's settings stay.
+    private static Map<String, @Nullable Object> withoutReplaced(
+            Map<String, @Nullable Object> before, EngineOptions earlier, EngineOptions wanted) {
+        Map<String, @Nullable Object> kept = new LinkedHashMap<>(before);
+        earlier.settings().forEach(kept::remove);
+        Map<String, @Nullable Object> defaults = merged(Map.of(), List.of());
+        for (List<String> keys :
+                List.of(List.of("live-restore"), List.of("log-driver", "log-opts"))) {
+            if (keys.stream().anyMatch(wanted.settings()::containsKey)
+                    && keys.stream()
+                            .allMatch(key -> Objects.equals(kept.get(key), defaults.get(key)))) {
+                keys.forEach(kept::remove);
+            }
+        }
+        if (kept.get("labels") instanceof List<?> labels) {
+            List<String> remaining =
+                    labels.stream()
+                            .map(String::valueOf)
+                            .filter(label ->
+                                    wanted.labels().contains(label)
+                                            || !earlier.labels().contains(label))
+                            .toList();
+            kept.put("labels", labels(remaining, wanted.labels()));
+        }
+        return kept;
+    }
+
+    private static void requireSameStorage(
+            String node,
+            Map<String, @Nullable Object> before,
+            Map<String, @Nullable Object> after) {
+        for (String key : List.of("storage-driver", "data-root", "userns-remap")) {
+            if (!Objects.equals(before.get(key), after.get(key))) {
+                throw new BeltException.Conflict(
+                                ProvisionProblem.ENGINE_OPTION,
+                                node
+                                        + ": changing "
+                                        + key
+                                        + " would hide the data of its Docker Engine")
+                        .withDetail(
+                                "the machine was not changed; use a new machine, or move the data and edit "
+                                        + NodePaths.ENGINE_CONFIG
+                                        + " yourself")
+                        .withRemedy("belt ssh " + node);
+            }
+        }
+    }
+
     /// The whole file for a machine without one: key → value as JSON text.
-    static Map<String, String> fresh(List<String> labels) {
-        return entries(merged(Map.of(), labels));
+    static Map<String, String> fresh(List<String> labels, EngineOptions options) {
+        return entries(
+                merged(new LinkedHashMap<String, @Nullable Object>(options.settings()), labels));
     }
 
     static Map<String, String> entries(Map<String, @Nullable Object> settings) {
@@ -90,7 +151,10 @@ record EngineSettings(
                 .options()
                 .settings()
                 .forEach((key, value) -> {
+                    boolean mergedLabels = key.equals("labels") && value instanceof List<?>;
                     if (before.containsKey(key)
+                            && !mergedLabels
+                            && !value.equals(before.get(key))
                             && !Json.compact(before.get(key)).equals(Json.compact(value))) {
                         throw new BeltException.Conflict(
                                         ProvisionProblem.ENGINE_OPTION,

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /// @param labels engine labels, `key=value`
 /// @param kernel the kernel profile
 /// @param operator the operator's own script, which runs first; empty for none
+/// @param options the engine options of the machines' group
 public record JoinScript(
         String cluster,
         List<Place> places,
@@ -34,7 +35,8 @@ public record JoinScript(
         boolean engine,
         List<String> labels,
         SysctlProfile kernel,
-        String operator) {
+        String operator,
+        EngineOptions options) {
     private static final String NAMES = "@BELT_NAMES@";
     private static final String REGION = "@BELT_REGION@";
     private static final String TICKET = "@BELT_TICKET@";
@@ -144,9 +146,12 @@ public record JoinScript(
                 CompactScript.packed(renderer.render(new NodeFile.SuperviseScript(services))),
                 NodePaths.MUSL_JAVA,
                 engine
-                        ? renderer.render(new NodeFile.EngineConfig(EngineSettings.fresh(labels)))
+                        ? renderer.render(
+                                new NodeFile.EngineConfig(EngineSettings.fresh(labels, options)))
                         : "",
-                renderer.render(new NodeFile.DockerSource("centos")));
+                renderer.render(new NodeFile.DockerSource("centos")),
+                options.text(),
+                options.proxy().text().reveal());
     }
 
     /// Fills the placeholders for one call of the provider.

@@ -110,6 +110,7 @@ final class NodePlanner {
                         NodePaths.CONFIG,
                         NodePaths.ENGINE_CONFIG,
                         NodePaths.ENGINE_OPTIONS,
+                        NodePaths.ENGINE_DECLARED,
                         Proxy.SYSTEM_FILE,
                         NodePaths.TLS_CA,
                         NodePaths.TLS_SERVER,

@@ -47,7 +47,8 @@ class JoinScriptTest {
                         engine,
                         List.of("zone=a"),
                         new SysctlProfile(3000, 100),
-                        operator)
+                        operator,
+                        EngineOptions.NONE)
                 .text(new NodeFileRenderer());
     }
 
@@ -136,7 +137,8 @@ class JoinScriptTest {
                         true,
                         List.of(),
                         new SysctlProfile(3000, 100),
-                        "")
+                        "",
+                        EngineOptions.NONE)
                 .text(new NodeFileRenderer());
     }
 

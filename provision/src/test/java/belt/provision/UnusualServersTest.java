@@ -186,4 +186,43 @@ class UnusualServersTest {
         assertThat(Json.compact(EngineSettings.withdrawn(now, Map.of(), List.of("a=b"))))
                 .isEqualTo("{\"log-driver\":\"local\",\"labels\":[\"c=d\"]}");
     }
+
+    private void declare(String before, String after) {
+        facts.file(NodePaths.ENGINE_DECLARED, "{\"settings\":" + before + "}", 0600);
+        options = EngineOptions.parse("{\"settings\":" + after + "}");
+    }
+
+    @Test
+    void aClusterFileReplacesOnlyItsOwnOptionsAndTheDefaults() {
+        facts.engine(true, false, true)
+                .file(
+                        NodePaths.ENGINE_CONFIG,
+                        """
+                        {"mtu": 1400, "debug": true, "ipv6": true, "labels": ["own=1", "old=1"],
+                         "log-driver": "json-file", "log-opts": {"max-size": "10m", "max-file": "3"}}
+                        """,
+                        0644);
+        declare(
+                "{\"mtu\":1400,\"debug\":true,\"labels\":[\"old=1\"]}",
+                "{\"mtu\":1300,\"log-driver\":\"journald\",\"labels\":[\"new=1\"]}");
+        assertThat(written(NodePaths.ENGINE_CONFIG_NEXT))
+                .contains("\"mtu\": 1300", "ipv6", "journald", "own=1", "new=1")
+                .doesNotContain("debug", "max-size", "old=1");
+        assertThat(written(NodePaths.ENGINE_DECLARED)).isEqualTo(options.text() + "\n");
+
+        declare("{}", "{\"ipv6\":false}");
+        isRefusedWith(ProvisionProblem.ENGINE_OPTION);
+        declare("{}", "{\"data-root\":\"/srv\"}");
+        isRefusedWith(ProvisionProblem.ENGINE_OPTION);
+    }
+
+    @Test
+    void unchangedOptionsDoNotRestartTheEngine() {
+        facts.engine(true, false, true);
+        String settings = "{\"mtu\":1400,\"labels\":[\"z=1\"]}";
+        declare(settings, settings);
+        assertThat(steps()).anyMatch(step -> step.startsWith("restart the engine"));
+        facts.file(NodePaths.ENGINE_CONFIG, written(NodePaths.ENGINE_CONFIG_NEXT), 0644);
+        assertThat(steps()).noneMatch(step -> step.startsWith("restart the engine"));
+    }
 }

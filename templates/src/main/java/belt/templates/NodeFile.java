@@ -281,13 +281,17 @@ public sealed interface NodeFile {
         /// @param muslJava the folder of Alpine's own Java
         /// @param engineConfig `daemon.json`; empty for machines without an engine
         /// @param dockerSource `docker-ce.repo`, for systems without an engine of their own
+        /// @param engineOptions a cluster file's engine options as JSON; empty for none
+        /// @param engineProxy `proxy.env` for those options; empty for none
         public record Files(
                 String config,
                 String unit,
                 String supervise,
                 String muslJava,
                 String engineConfig,
-                String dockerSource) {}
+                String dockerSource,
+                String engineOptions,
+                String engineProxy) {}
 
         @Override
         public String template() {
@@ -343,6 +347,8 @@ public sealed interface NodeFile {
             all.put("engine", !files.engineConfig().isEmpty());
             all.put("engineConfig", files.engineConfig());
             all.put("dockerSource", files.dockerSource());
+            all.put("engineOptions", files.engineOptions());
+            all.put("engineProxy", files.engineProxy());
             all.put("operator", operator);
             all.put("file", "/etc/belt/proxy.env"); // for the drop-in that it includes
             return all;

@@ -206,6 +206,7 @@ public final class MembershipWiring {
                 access.apis(),
                 nodeChanges(),
                 joiner(),
+                machines.provisioning(Progress.NONE),
                 evacuation(),
                 new DataWiring(context).mover(() -> new StageProgress(progress)),
                 context.out(),

@@ -97,4 +97,11 @@ public record MachineChanges(
         progress.expect(names.size());
         OutcomeSummary.require(updates.run(inventory.require(names)), "were not updated");
     }
+
+    void configureEngines(List<String> names, String options) throws InterruptedException {
+        if (!names.isEmpty()) {
+            progress.expect(names.size());
+            provisioning.configureEngines(inventory.require(names), options);
+        }
+    }
 }

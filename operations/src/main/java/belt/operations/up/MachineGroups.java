@@ -25,6 +25,7 @@ final class MachineGroups {
             String image,
             Optional<SystemRelease> system,
             boolean engine,
+            String engineOptions,
             Map<String, String> options) {}
 
     /// @return groups with all names of like ones, in the order of their first
@@ -54,6 +55,7 @@ final class MachineGroups {
                 group.image(),
                 group.system(),
                 group.engine(),
+                group.engineOptions(),
                 options);
     }
 

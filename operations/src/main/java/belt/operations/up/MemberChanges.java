@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.join.ClusterInit;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.member.Evacuation;
@@ -59,6 +60,12 @@ public record MemberChanges(
     /// Records that the file set the role.
     private void markRole(String name, boolean asManager) throws InterruptedException {
         nodes.changeLabels(name, live -> AppliedNode.of(live).withRole(asManager).writtenTo(live));
+    }
+
+    void markEngines(List<String> names, String options) throws InterruptedException {
+        for (String name : names) {
+            nodes.changeLabels(name, live -> AppliedEngine.writtenTo(live, options));
+        }
     }
 
     void setLabels(String name, Map<String, String> labels) throws InterruptedException {

@@ -6,6 +6,7 @@ import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
+import belt.provision.EngineOptions;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.SystemRelease;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ public final class ProvisioningBatch {
     private final String again;
     private final Set<String> pending = new LinkedHashSet<>();
     private final Map<String, SystemRelease> systems = new HashMap<>();
+    private final Map<String, EngineOptions> engines = new HashMap<>();
 
     /// @param again the command that applies the file once it is corrected
     ProvisioningBatch(
@@ -39,6 +41,14 @@ public final class ProvisioningBatch {
         system.ifPresent(release -> names.forEach(name -> systems.put(name, release)));
     }
 
+    /// Sets the options with which the engines of new machines start for the first time.
+    void declareEngine(List<String> names, String options) {
+        if (!options.isEmpty()) {
+            EngineOptions parsed = EngineOptions.parse(options);
+            names.forEach(name -> engines.put(name, parsed));
+        }
+    }
+
     void flush() throws InterruptedException {
         if (pending.isEmpty()) {
             return;
@@ -48,7 +58,11 @@ public final class ProvisioningBatch {
         progress.expect(machines.size());
         try {
             OutcomeSummary.require(
-                    provisioning.withSystems(systems).provision(machines), "did not become nodes");
+                    provisioning
+                            .withSystems(systems)
+                            .withEngines(name -> engines.getOrDefault(name, EngineOptions.NONE))
+                            .provision(machines),
+                    "did not become nodes");
         } catch (BeltException.InvalidInput e) {
             throw e.code() == ProvisionProblem.CLUSTER_ADDRESS
                     ? ServerCheck.inFile(e, "", again)

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import belt.operations.machines.node.AppliedEngine;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
@@ -47,6 +48,7 @@ public final class UpPlanner {
         join(file, currentState, steps);
         for (ClusterFile.Machines group : file.machines()) {
             adjust(group, currentState, steps);
+            engines(group, currentState, steps);
         }
         services(file, currentState, steps);
         removals(file, currentState, steps);
@@ -225,6 +227,25 @@ public final class UpPlanner {
                 steps.add(new UpStep.SetLabels(name, group.labels(), List.copyOf(gone)));
             }
         }
+    }
+
+    private static void engines(
+            ClusterFile.Machines group, CurrentState currentState, List<UpStep> steps) {
+        var byApplied = new TreeMap<String, List<String>>();
+        for (String name : group.names()) {
+            CurrentState.PresentNode node = currentState.nodes().get(name);
+            String applied =
+                    node == null || isFresh(name, currentState)
+                            ? ""
+                            : AppliedEngine.of(node.labels());
+            if (group.engine() && !applied.equals(group.engineOptions())) {
+                byApplied.computeIfAbsent(applied, _ -> new ArrayList<>()).add(name);
+            }
+        }
+        byApplied.forEach((applied, names) ->
+                steps.add(
+                        new UpStep.ConfigureEngines(
+                                List.copyOf(names), applied, group.engineOptions())));
     }
 
     /// The file decides a role only if it names it or named it before.

@@ -17,6 +17,7 @@ import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
+import belt.provision.EngineOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,7 @@ public sealed interface UpStep extends Step<UpTarget> {
         public void execute(UpTarget target) throws InterruptedException {
             target.machines().amend(group, names);
             target.provisioning().add(names, group.system());
+            target.provisioning().declareEngine(names, group.engineOptions());
         }
     }
 
@@ -130,6 +132,29 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public void execute(UpTarget target) throws InterruptedException {
             target.machines().update(names);
+        }
+    }
+
+    /// Applies the file's engine options and records them. The first node goes alone, in case the engine rejects them.
+    ///
+    /// @param before the options that the nodes have, as {@link EngineOptions#text}
+    record ConfigureEngines(List<String> names, String before, String after) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                            "engine",
+                            String.join(", ", names),
+                            "restart with new options; containers keep running")
+                    .with(EngineOptions.parse(after).changesFrom(EngineOptions.parse(before)));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            for (List<String> batch :
+                    List.of(names.subList(0, 1), names.subList(1, names.size()))) {
+                target.machines().configureEngines(batch, after);
+                target.members().markEngines(batch, after);
+            }
         }
     }
 

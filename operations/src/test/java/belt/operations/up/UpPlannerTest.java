@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
+import belt.operations.machines.node.AppliedEngine;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -57,7 +58,9 @@ class UpPlannerTest {
                                 true,
                                 Availability.ACTIVE,
                                 new AppliedNode(group.manager(), group.labels().keySet())
-                                        .writtenTo(group.labels())));
+                                        .writtenTo(
+                                                AppliedEngine.writtenTo(
+                                                        group.labels(), group.engineOptions()))));
             }
         }
         var services = new HashMap<String, CurrentState.PresentService>();
@@ -356,5 +359,35 @@ class UpPlannerTest {
         assertThatThrownBy(() -> UpPlanner.plan(file(FILE.replace("512mb", "2gb")), asWished(file)))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage("f:4:5: machine w1 uses 512mb, but the file specifies 2gb");
+    }
+
+    @Test
+    void plansChangedEngineOptions() {
+        String shared = "engine: {registry-mirrors: 'https://a', options: {mtu: 1400}}\n" + FILE;
+        assertThat(UpPlanner.plan(file(shared), asWished(file(shared)))).isEmpty();
+        assertThat(UpPlanner.plan(file(FILE), asWished(file(shared)))).hasSize(2);
+
+        String own = shared.replace("512mb,", "512mb, engine: {registry-mirrors: ['https://b']},");
+        assertThat(UpPlanner.plan(file(own), asWished(file(shared))))
+                .singleElement()
+                .extracting(UpStep::planned)
+                .asString()
+                .contains(
+                        "w1, w2",
+                        "- registry-mirrors: [\"https://a\"]",
+                        "+ registry-mirrors: [\"https://b\"]")
+                .doesNotContain("mtu");
+    }
+
+    @Test
+    void rejectsEngineOptionsWithALogin() {
+        for (String option :
+                List.of(
+                        "env: {HTTP_PROXY: 'http://a:hidden@b'}",
+                        "registry-mirrors: 'http://a:hidden@b'")) {
+            assertThatThrownBy(() -> file("engine: {" + option + "}\n" + FILE))
+                    .hasMessageContaining("a login")
+                    .hasMessageNotContaining("hidden");
+        }
     }
 }

@@ -39,6 +39,9 @@ public final class NodePaths {
     /// The operator's settings of the engine, for as long.
     public static final String ENGINE_OPTIONS = "/etc/belt/daemon.json.options";
 
+    /// The engine options that a cluster file last applied.
+    public static final String ENGINE_DECLARED = "/etc/belt/engine-options.json";
+
     public static final String ENGINE_UNIT_DIR = "/etc/systemd/system/docker.service.d";
     public static final String ENGINE_UNIT_PROXY = ENGINE_UNIT_DIR + "/belt-proxy.conf";
 

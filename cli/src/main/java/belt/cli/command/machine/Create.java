@@ -47,6 +47,7 @@ import belt.provider.MachineSpec;
 import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import belt.provision.EngineOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -370,7 +371,8 @@ final class Create implements Command {
                                 request.withSpec(asked),
                                 type,
                                 machineOrder.options(),
-                                call.find(join).orElseThrow());
+                                call.find(join).orElseThrow(),
+                                EngineOptions.NONE);
         return new MachineOrder(
                 machineOrder.provider(),
                 request.withSpec(spec),

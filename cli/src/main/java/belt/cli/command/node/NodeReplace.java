@@ -14,6 +14,7 @@ import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.VolumeMove;
+import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.member.ReplacementChecks;
@@ -22,6 +23,7 @@ import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Journal;
 import belt.provider.Machine;
+import belt.provision.EngineOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -82,7 +84,11 @@ final class NodeReplace implements Command {
                                 .toList();
         moves.forEach(VolumeMove::check);
         var changes = new ArrayList<PlannedChange>();
-        changes.add(PlannedChange.create("node", next.name(), "joins as a " + old.roleText()));
+        changes.add(
+                PlannedChange.create("node", next.name(), "joins as a " + old.roleText())
+                        .with(
+                                EngineOptions.parse(AppliedEngine.of(old.labels()))
+                                        .changesFrom(EngineOptions.NONE)));
         moves.forEach(move -> changes.add(move.planned()));
         changes.add(PlannedChange.remove("node", old.hostname(), "its tasks move, and it leaves"));
         return Execution.of(call, changes)

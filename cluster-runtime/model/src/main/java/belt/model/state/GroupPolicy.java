@@ -49,6 +49,7 @@ public record GroupPolicy(
     /// One entry of `machines`. An empty region, image or OS selects the default.
     ///
     /// @param pattern the machines' names, such as `pool[1:9]`; also the name of the group
+    /// @param engineOptions the options for Docker Engine as JSON; empty for none
     public record MachineGroup(
             String pattern,
             int min,
@@ -60,7 +61,8 @@ public record GroupPolicy(
             String os,
             boolean engine,
             Map<String, String> labels,
-            Map<String, String> options) {
+            Map<String, String> options,
+            String engineOptions) {
         public MachineGroup {
             if (min < 0 || min > max) {
                 throw new IllegalArgumentException(
@@ -68,6 +70,22 @@ public record GroupPolicy(
             }
             labels = Map.copyOf(labels);
             options = Map.copyOf(options);
+        }
+
+        /// A group without engine options.
+        public MachineGroup(
+                String pattern,
+                int min,
+                int max,
+                String provider,
+                String size,
+                String region,
+                String image,
+                String os,
+                boolean engine,
+                Map<String, String> labels,
+                Map<String, String> options) {
+            this(pattern, min, max, provider, size, region, image, os, engine, labels, options, "");
         }
 
         /// Every name that a machine of the group can have.

@@ -11,6 +11,7 @@ import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -62,7 +63,7 @@ public final class NodeProvisioning {
     private boolean serversRun;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
-    private EngineOptions engineOptions = EngineOptions.NONE;
+    private Function<String, EngineOptions> engineOptions = _ -> EngineOptions.NONE;
     private StageLog log = StageLog.none();
 
     public NodeProvisioning(
@@ -123,6 +124,11 @@ public final class NodeProvisioning {
 
     /// Gives the engines settings and a proxy, which they keep.
     public NodeProvisioning withEngine(EngineOptions options) {
+        return withEngines(_ -> options);
+    }
+
+    /// As {@link #withEngine}, by the name of the machine.
+    public NodeProvisioning withEngines(Function<String, EngineOptions> options) {
         NodeProvisioning changed = copy();
         changed.engineOptions = options;
         return changed;
@@ -233,6 +239,16 @@ public final class NodeProvisioning {
                 provisioner.get().provision(ssh.client(machines), specs, limits, listener(byName));
         managerNews.after(outcomes);
         return outcomes;
+    }
+
+    /// Applies a cluster file's engine options to machines that keep their version of beltd.
+    ///
+    /// @param options as {@link EngineOptions#text}
+    public void configureEngines(List<Machine> machines, String options)
+            throws InterruptedException {
+        OutcomeSummary.require(
+                keepingVersions(true).withEngine(EngineOptions.parse(options)).provision(machines),
+                "did not get their engine options");
     }
 
     private Function<Machine, WantedNetwork> networks(Collection<Machine> machines) {
@@ -356,7 +372,8 @@ public final class NodeProvisioning {
                                                         machine.labels().get(MachineLabels.SYSTEM))
                                                 .map(SystemRelease::parse)),
                         engine
-                                ? new NodeSpec.EngineSpec.FromDistribution(engineOptions)
+                                ? new NodeSpec.EngineSpec.FromDistribution(
+                                        engineOptions.apply(machine.name()))
                                 : new NodeSpec.EngineSpec.None(),
                         keepVersions ? bundles.keepingInstalled() : bundles,
                         NodeSpec.Supervision.AUTO,

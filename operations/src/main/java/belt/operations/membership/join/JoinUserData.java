@@ -25,6 +25,7 @@ import belt.provider.MachineSpec;
 import belt.provider.ProviderType;
 import belt.provider.Site;
 import belt.provision.BundleCache;
+import belt.provision.EngineOptions;
 import belt.provision.JoinScript;
 import belt.provision.SysctlProfile;
 import belt.provision.ssh.SshClient;
@@ -74,10 +75,15 @@ public final class JoinUserData {
     /// The operator's spec with the user data that makes machines join; it holds placeholders and no secret.
     ///
     /// @param options of the provider
+    /// @param engineOptions those of their group in the cluster file
     /// @throws BeltException if the provider has no user data, no manager answers, or none can receive the bundles
     /// @throws BeltException.InvalidInput if their sites cannot join this cluster
     public MachineSpec of(
-            CreateRequest request, ProviderType type, Map<String, String> options, JoinRole role)
+            CreateRequest request,
+            ProviderType type,
+            Map<String, String> options,
+            JoinRole role,
+            EngineOptions engineOptions)
             throws InterruptedException {
         MachineSpec spec = request.spec();
         if (!type.can(Capability.USER_DATA)) {
@@ -120,7 +126,8 @@ public final class JoinUserData {
                         engine,
                         labels,
                         SysctlProfile.ofCluster(nodes.size() + request.names().size()),
-                        operatorScript(spec));
+                        operatorScript(spec),
+                        engineOptions);
         String ours = script.text(new NodeFileRenderer());
         return spec.withUserData(together(ours, spec.userData()));
     }

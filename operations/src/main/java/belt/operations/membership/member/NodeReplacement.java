@@ -8,6 +8,8 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
+import belt.operations.machines.node.AppliedEngine;
+import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.rolling.Batch;
@@ -30,6 +32,7 @@ public final class NodeReplacement {
     private final Apis apis;
     private final NodeChanges nodes;
     private final Joiner joiner;
+    private final NodeProvisioning provisioning;
     private final Evacuation evacuation;
     private final VolumeMover volumeMover;
     private final Reporter out;
@@ -41,6 +44,7 @@ public final class NodeReplacement {
             Apis apis,
             NodeChanges nodes,
             Joiner joiner,
+            NodeProvisioning provisioning,
             Evacuation evacuation,
             VolumeMover volumeMover,
             Reporter out,
@@ -49,6 +53,7 @@ public final class NodeReplacement {
         this.apis = apis;
         this.nodes = nodes;
         this.joiner = joiner;
+        this.provisioning = provisioning;
         this.evacuation = evacuation;
         this.volumeMover = volumeMover;
         this.out = out;
@@ -89,6 +94,7 @@ public final class NodeReplacement {
     /// @param agreed what the operator was told about tasks and their data
     public void run(NodeSummary old, Machine next, List<VolumeMove> moves, Relocation agreed)
             throws InterruptedException {
+        inheritEngine(old, next);
         progress.expect(2);
         Map<String, String> place =
                 NodeLabels.without(
@@ -121,6 +127,19 @@ public final class NodeReplacement {
                             evacuation.remove(old.id(), old.manager(), agreed.reassignments());
                         },
                         _ -> finish(old.hostname(), next)));
+    }
+
+    /// A node that already has engine options from the cluster file keeps them.
+    private void inheritEngine(NodeSummary old, Machine next) throws InterruptedException {
+        String options = AppliedEngine.of(old.labels());
+        if (!options.isEmpty()
+                && MachineNodes.of(cluster, nodes.list())
+                        .find(next.name())
+                        .filter(node -> !AppliedEngine.of(node.labels()).isEmpty())
+                        .isEmpty()) {
+            progress.state(next.name(), "applying the engine options of " + old.hostname());
+            provisioning.configureEngines(List.of(next), options);
+        }
     }
 
     private void join(Machine next) throws InterruptedException {

@@ -105,6 +105,7 @@ public final class GroupChanges {
                     () -> finish(operations.make(order, provider, plan, List.of()), join));
         }
         members.label(group, wanted);
+        members.markEngines(group, wanted);
         loadHello(wanted);
     }
 

@@ -7,6 +7,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.NodeSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.Group;
@@ -66,6 +67,14 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
                 spec ->
                         spec.withLabels(
                                 AppliedNode.merge(spec.labels(), group.machines().labels())));
+    }
+
+    /// Records the engine options that new machines received in their user data.
+    void markEngines(Group group, List<String> names) throws InterruptedException {
+        String options = group.machines().engineOptions();
+        if (!options.isEmpty()) {
+            change(nodes(names), spec -> spec.withLabel(AppliedEngine.LABEL, options));
+        }
     }
 
     void removeNodes(List<NodeSummary> nodes) throws InterruptedException {

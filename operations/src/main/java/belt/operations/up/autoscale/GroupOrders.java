@@ -18,6 +18,7 @@ import belt.provider.CreateRequest;
 import belt.provider.MachineProvider;
 import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
+import belt.provision.EngineOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,15 @@ public record GroupOrders(
         Map<String, String> options = group.machines().options();
         CreateRequest request = request(group, withinQuota(names, provider));
         request = request.withSpec(request.spec().withUserData(providers.userData(type, options)));
-        request = request.withSpec(userData.get().of(request, type, options, JoinRole.WORKER));
+        request =
+                request.withSpec(
+                        userData.get()
+                                .of(
+                                        request,
+                                        type,
+                                        options,
+                                        JoinRole.WORKER,
+                                        EngineOptions.parse(group.machines().engineOptions())));
         return address.guarded(
                 type,
                 new MachineOrder(type.name(), request, options, COMMAND, join.details()),

@@ -2,6 +2,7 @@ package belt.operations.up.clusterfile;
 
 import belt.client.JsonObject;
 import belt.model.group.GroupLabels;
+import belt.operations.machines.node.AppliedEngine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -76,6 +77,7 @@ public record AppliedNode(boolean manager, Set<String> labels) {
     public static Map<String, String> visible(Map<String, String> all) {
         var visible = new LinkedHashMap<>(all);
         visible.remove(LABEL);
+        visible.remove(AppliedEngine.LABEL);
         visible.remove(GroupLabels.PROGRAM);
         return visible;
     }

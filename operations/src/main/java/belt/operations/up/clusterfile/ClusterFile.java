@@ -103,6 +103,7 @@ public record ClusterFile(
     /// @param image empty = the provider's default
     /// @param system whose packages they use; empty for what they say of themselves
     /// @param engine whether they get a container engine
+    /// @param engineOptions as {@link belt.provision.EngineOptions#text}; empty for none
     /// @param labels node labels
     /// @param options more options of the provider
     /// @param where the place in the file, for messages
@@ -118,6 +119,7 @@ public record ClusterFile(
             String image,
             Optional<SystemRelease> system,
             boolean engine,
+            String engineOptions,
             Map<String, String> labels,
             Map<String, String> options,
             String where,
@@ -139,12 +141,26 @@ public record ClusterFile(
                 String image,
                 Optional<SystemRelease> system,
                 boolean engine,
+                String engineOptions,
                 Map<String, String> labels,
                 Map<String, String> options,
                 String where) {
             this(
-                    names, manager, roleGiven, provider, size, sizeGiven, region, image, system,
-                    engine, labels, options, where, Set.of());
+                    names,
+                    manager,
+                    roleGiven,
+                    provider,
+                    size,
+                    sizeGiven,
+                    region,
+                    image,
+                    system,
+                    engine,
+                    engineOptions,
+                    labels,
+                    options,
+                    where,
+                    Set.of());
         }
 
         /// The labels that their provider keeps.
@@ -169,6 +185,7 @@ public record ClusterFile(
                     image,
                     system,
                     engine,
+                    engineOptions,
                     labels,
                     options,
                     where,
@@ -188,6 +205,7 @@ public record ClusterFile(
                     image,
                     system,
                     engine,
+                    engineOptions,
                     labels,
                     theirOptions,
                     where,

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
 public final class ClusterFileReader {
@@ -28,6 +29,7 @@ public final class ClusterFileReader {
                     "compose",
                     ProxyKeys.KEY,
                     "project",
+                    EngineKeys.KEY,
                     GroupKeys.KEY,
                     AlertEntry.KEY,
                     PoolRequest.KEY,
@@ -101,7 +103,7 @@ public final class ClusterFileReader {
         var machines = new ArrayList<ClusterFile.Machines>();
         var groups = new ArrayList<Group>();
         for (YamlNode part : root.require(top, "machines").elements()) {
-            machines.add(machines(part, provider, maxNames, environment));
+            machines.add(machines(part, provider, top.get(EngineKeys.KEY), maxNames, environment));
             GroupKeys.group(part, part.entries(MACHINE), machines.getLast()).ifPresent(groups::add);
         }
         refuseTwice(machines, root);
@@ -196,7 +198,11 @@ public final class ClusterFileReader {
     }
 
     private static ClusterFile.Machines machines(
-            YamlNode part, String defaultProvider, int maxNames, Map<String, String> environment) {
+            YamlNode part,
+            String defaultProvider,
+            @Nullable YamlNode sharedEngine,
+            int maxNames,
+            Map<String, String> environment) {
         Map<String, YamlNode> keys = part.entries(MACHINE);
         List<String> names =
                 part.require(keys, "name")
@@ -207,6 +213,9 @@ public final class ClusterFileReader {
                         : defaultProvider;
         Map<String, String> options =
                 keys.containsKey("options") ? part(keys, "options").texts() : Map.of();
+        YamlNode engine = keys.get(EngineKeys.KEY);
+        boolean hasEngine =
+                engine == null || engine.isMapping() || engine.read(ClusterFileReader::yesOrNo);
         return new ClusterFile.Machines(
                 names,
                 keys.containsKey("role") && part(keys, "role").read(ClusterFileReader::isManager),
@@ -221,8 +230,8 @@ public final class ClusterFileReader {
                 keys.containsKey("os")
                         ? Optional.of(part(keys, "os").read(SystemRelease::parse))
                         : Optional.empty(),
-                !keys.containsKey("engine")
-                        || part(keys, "engine").read(ClusterFileReader::yesOrNo),
+                hasEngine,
+                hasEngine ? EngineKeys.read(sharedEngine, engine).text() : "",
                 keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of(),
                 options,
                 part.where());

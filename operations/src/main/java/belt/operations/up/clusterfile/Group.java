@@ -41,6 +41,7 @@ public record Group(String pattern, int min, int max, ClusterFile.Machines machi
                                 .filter(os -> !os.isEmpty())
                                 .map(SystemRelease::parse),
                         stored.engine(),
+                        stored.engineOptions(),
                         stored.labels(),
                         stored.options(),
                         "group " + stored.pattern()));
@@ -58,6 +59,7 @@ public record Group(String pattern, int min, int max, ClusterFile.Machines machi
                 machines.system().map(SystemRelease::text).orElse(""),
                 machines.engine(),
                 machines.labels(),
-                machines.options());
+                machines.options(),
+                machines.engineOptions());
     }
 }
