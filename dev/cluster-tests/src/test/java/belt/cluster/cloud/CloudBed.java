@@ -81,11 +81,9 @@ public final class CloudBed {
     public static CloudBed start(Path clone, Path folder, Condition... wanted)
             throws IOException, InterruptedException {
         Laptop.requireIsolation();
-        Image image = Image.ensure(clone);
+
         Set<Condition> conditions = Set.copyOf(List.of(wanted));
-        if (conditions.contains(Condition.NO_ENGINE)) {
-            image = image.withoutEngine(clone);
-        }
+        Image image = Image.of(clone, conditions);
         NetworkBed network = NetworkBed.start(folder, wanted);
         return new CloudBed(
                 network,

@@ -4,6 +4,12 @@ package belt.cluster.cloud;
 public enum Condition {
     /// Machines start without Docker Engine, nftables, iptables and dnsmasq.
     NO_ENGINE,
+
+    /// Machines run Debian 13, the default of the clouds, and start without Docker Engine.
+    DEBIAN_13,
+
+    /// As {@link #DEBIAN_13}, with sudo-rs and the Rust coreutils in place of the usual programs, as in current Ubuntu.
+    RUST_TOOLS,
     /// A new Hetzner server gets its private interface only after its user data has started to run.
     LATE_NETWORK,
     /// Packets between public addresses are delayed, and some are lost; see {@link LongDistanceLink}.

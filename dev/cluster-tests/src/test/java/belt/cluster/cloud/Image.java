@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// What every machine boots, whichever image was asked for. It is made once, and kept for later runs.
 ///
@@ -21,6 +22,59 @@ import java.util.List;
 record Image(Path root, Path packages) {
     private static final Path CACHE = Path.of("/var/cache/belt-clouds");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    static Image of(Path clone, Set<Condition> conditions)
+            throws IOException, InterruptedException {
+        boolean rustTools = conditions.contains(Condition.RUST_TOOLS);
+        if (rustTools || conditions.contains(Condition.DEBIAN_13)) {
+            return debian13(clone, rustTools);
+        }
+        Image image = ensure(clone);
+        return conditions.contains(Condition.NO_ENGINE) ? image.withoutEngine(clone) : image;
+    }
+
+    private static Image debian13(Path clone, boolean rustTools)
+            throws IOException, InterruptedException {
+        Path system = CACHE.resolve("debian-13/root");
+        Path packages = CACHE.resolve("debian-13-apt");
+        download(
+                List.of(
+                        "sh",
+                        "-c",
+                        ShellScript.load(GuestMachine.class, "debian.sh").text(),
+                        "debian.sh",
+                        system.toString(),
+                        "trixie",
+                        "systemd-sysv",
+                        "dbus",
+                        "openssh-server",
+                        "cloud-init",
+                        "sudo",
+                        "iproute2",
+                        "procps",
+                        "ca-certificates"));
+        fetch(
+                clone,
+                List.of(
+                        "--system",
+                        system.toString(),
+                        "debian-13-apt",
+                        "docker.io",
+                        "docker-cli",
+                        "docker-buildx",
+                        "nftables",
+                        "dnsmasq-base",
+                        "wireguard-tools",
+                        "wireguard-go",
+                        "haproxy",
+                        "sudo-rs",
+                        "rust-coreutils"));
+        try (var file = lockFile();
+                var _ = file.lock()) {
+            Path root = derive(derive(system, "no-hardware.sh", packages), "image.sh", packages);
+            return new Image(rustTools ? derive(root, "rust-tools.sh", packages) : root, packages);
+        }
+    }
 
     /// The image with an engine.
     ///
@@ -60,6 +114,10 @@ record Image(Path root, Path packages) {
     private static void fetch(Path clone, List<String> arguments) throws InterruptedException {
         var command = new ArrayList<>(List.of(clone.resolve("dev/cloud-packages").toString()));
         command.addAll(arguments);
+        download(command);
+    }
+
+    private static void download(List<String> command) throws InterruptedException {
         String hostNetwork = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         Command.of(command).in(new NetNamespace(Path.of(hostNetwork))).within(TIMEOUT).output();
     }
