@@ -10,6 +10,7 @@ import belt.model.schedule.Schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -237,7 +238,7 @@ public record ServiceSpec(
     /// This earlier spec with the service's current login, if both pull from the same repository. Its own login may have expired.
     public ServiceSpec withLoginOf(ServiceSpec present) {
         return present.registryAuth != null
-                        && !present.registryAuth.equals(registryAuth)
+                        && !Objects.equals(present.registryAuth, registryAuth)
                         && ImageName.repository(image())
                                 .equals(ImageName.repository(present.image()))
                 ? withRegistryAuth(present.registryAuth)
