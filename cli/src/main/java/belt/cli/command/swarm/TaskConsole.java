@@ -134,6 +134,13 @@ public final class TaskConsole {
             return attachment.run(new ProcessStreams(in, call.io().out(), call.io().err()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
+            // The Docker CLI exits with 1 if the engine refuses, and a terminal must not change
+            // that.
+            throw usesApi(call)
+                    ? e
+                    : new BeltException.OperationFailed(
+                            e.code(), String.valueOf(e.getMessage()), e);
         }
     }
 
