@@ -126,14 +126,11 @@ public final class DockerEngine implements AutoCloseable {
                     new BufferedReader(
                             new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                JsonNode step = EngineApi.json().readTree(line);
-                if (step.hasNonNull("error")) {
+                Optional<String> error = EngineImages.findError(EngineApi.json().readTree(line));
+                if (error.isPresent()) {
                     throw new BeltException.OperationFailed(
                             EngineProblem.PULL,
-                            "image "
-                                    + reference
-                                    + " cannot be pulled: "
-                                    + step.path("error").asText());
+                            "image " + reference + " cannot be pulled: " + error.get());
                 }
             }
         } catch (IOException e) {

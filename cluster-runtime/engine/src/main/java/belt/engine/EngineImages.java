@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -101,6 +102,17 @@ public final class EngineImages {
                 });
     }
 
+    /// The failure that a line of a progress stream reports. The API has deprecated `error` in favor of `errorDetail`.
+    static Optional<String> findError(JsonNode step) {
+        JsonNode detail = step.path("errorDetail");
+        return Stream.of(
+                        detail.path("message").asText(""),
+                        step.path("error").asText(""),
+                        detail.isEmpty() ? "" : detail.toString())
+                .filter(text -> !text.isEmpty())
+                .findFirst();
+    }
+
     private static void follow(EngineApi.Stream progress, Consumer<JsonNode> steps)
             throws InterruptedException {
         try (progress) {
@@ -109,9 +121,9 @@ public final class EngineImages {
                             new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonNode step = EngineApi.json().readTree(line);
-                if (step.hasNonNull("error")) {
-                    throw new BeltException.OperationFailed(
-                            EngineProblem.FAILED, step.path("error").asText());
+                Optional<String> error = findError(step);
+                if (error.isPresent()) {
+                    throw new BeltException.OperationFailed(EngineProblem.FAILED, error.get());
                 }
                 steps.accept(step);
             }

@@ -136,9 +136,10 @@ final class ImageBroadcast {
                                 body,
                                 line -> {
                                     JsonObject progress = JsonObject.parse(line);
-                                    String text = progress.text("error");
                                     error.compareAndSet(
-                                            "", text.isEmpty() ? progress.text("message") : text);
+                                            "", progress.text("errorDetail", "message"));
+                                    error.compareAndSet("", progress.text("error"));
+                                    error.compareAndSet("", progress.text("message"));
                                 });
         if (status >= 400 || !error.get().isEmpty()) {
             throw new Member.Refusal(Math.max(status, 400), error.get());
