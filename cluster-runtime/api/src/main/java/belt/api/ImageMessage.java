@@ -1,13 +1,15 @@
 package belt.api;
 
 import belt.core.Bytes;
+import belt.core.Secret;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster's own images.
+/// The cluster's own images, and copies of images from registries.
 public sealed interface ImageMessage extends Message {
 
     /// On a node's session.
@@ -26,11 +28,18 @@ public sealed interface ImageMessage extends Message {
     /// @param host where other nodes of its site reach it
     /// @param port at which it passes images on; 0 if it does not
     /// @param fetching digests of the images that it is fetching
-    record ImageReport(String host, int port, List<ImageSummary> held, List<String> fetching)
+    /// @param copies the registry images that it can send: for each pinned digest, the digest of the manifest for its platform
+    record ImageReport(
+            String host,
+            int port,
+            List<ImageSummary> held,
+            List<String> fetching,
+            Map<String, String> copies)
             implements ToLeader {
         public ImageReport {
             held = List.copyOf(held);
             fetching = List.copyOf(fetching);
+            copies = Map.copyOf(copies);
         }
     }
 
@@ -38,7 +47,9 @@ public sealed interface ImageMessage extends Message {
     ///
     /// @param failed nodes that were tried in vain
     /// @param managersOnly whether the node has given up reaching workers
-    record FindImage(long number, String digest, List<NodeId> failed, boolean managersOnly)
+    /// @param registry whether the digest is that of a registry image, which the node pulls if there is no source
+    record FindImage(
+            long number, String digest, List<NodeId> failed, boolean managersOnly, boolean registry)
             implements ToLeader {
         public FindImage {
             failed = List.copyOf(failed);
@@ -49,7 +60,16 @@ public sealed interface ImageMessage extends Message {
     ///
     /// @param node null if there is none
     /// @param later without a node: whether there will be one soon
-    record ImageSource(long number, @Nullable NodeId node, String host, int port, boolean later)
+    /// @param manifest with a node, for a registry image: the manifest that the node has reported
+    /// @param share without a node: whether other nodes may want the image after this one has pulled it
+    record ImageSource(
+            long number,
+            @Nullable NodeId node,
+            String host,
+            int port,
+            boolean later,
+            String manifest,
+            boolean share)
             implements Reply {}
 
     /// ↑ Which images does the cluster have?
@@ -80,6 +100,33 @@ public sealed interface ImageMessage extends Message {
 
     /// ↓ Fetch this image, and keep it under these names.
     record KeepImage(ImageSummary image) implements ImageMessage {}
+
+    /// ↓ Work that the node answers with an {@link OrderResult}.
+    sealed interface Order extends ImageMessage {
+        long number();
+    }
+
+    /// ↓ Get the images of a task that will soon be assigned to this node.
+    ///
+    /// @param files the cluster images that contain its project files
+    /// @param login for the registry; null if none
+    record PrepareImages(long number, String image, List<String> files, @Nullable Secret login)
+            implements Order {
+        public PrepareImages {
+            files = List.copyOf(files);
+        }
+    }
+
+    /// ↓ Store a copy of this registry image for other nodes.
+    ///
+    /// @param login for the registry; null if none
+    record KeepCopy(long number, String image, @Nullable Secret login) implements Order {}
+
+    /// ↑ The answer to an {@link Order}.
+    ///
+    /// @param error empty on success
+    /// @param temporary whether the node could not try, because its engine or the leader did not respond
+    record OrderResult(long number, String error, boolean temporary) implements ToLeader {}
 
     /// To a node with an image: send a part of a layer or configuration, as it is stored.
     record ReadBlob(String digest, long offset) implements ToHolder {}

@@ -64,6 +64,14 @@ public record ServiceSummary(
         return spec.job();
     }
 
+    /// Whether its update or rollback is paused because a node could not get the image.
+    public boolean isPausedByPull() {
+        return updateStatus()
+                .filter(UpdateStatus::isPaused)
+                .flatMap(UpdateStatus::findPullFailure)
+                .isPresent();
+    }
+
     /// When it runs, if it is a job that has a schedule.
     public Optional<Schedule> schedule() {
         return isJob() ? Schedule.find(labels()) : Optional.empty();

@@ -16,6 +16,8 @@ import belt.control.scale.Autoscaler;
 import belt.control.scale.UsageSurveys;
 import belt.control.schedule.JobSchedules;
 import belt.control.scheduler.Scheduler;
+import belt.control.slot.ImagePreparer;
+import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
 import belt.model.ServiceId;
 import belt.store.Proposer;
@@ -39,12 +41,14 @@ public final class ControlLoops implements AutoCloseable {
     private final TaskMoves moves = new TaskMoves();
     private final Map<ServiceId, String> scalingStates = new ConcurrentHashMap<>();
     private final UsageSurveys surveys;
+    private final ImagePreparer images;
     private final List<LoopThread> threads = new ArrayList<>();
 
     /// @param store the state
     /// @param proposer the log
     /// @param clock the leader's clock
-    public ControlLoops(Store store, Proposer proposer, InstantSource clock) {
+    public ControlLoops(Store store, Proposer proposer, InstantSource clock, ImagePreparer images) {
+        this.images = images;
         this.store = store;
         this.proposer = proposer;
         this.clock = clock;
@@ -53,8 +57,12 @@ public final class ControlLoops implements AutoCloseable {
 
     /// The loops that need nothing but the store, for callers that drive them step by step.
     public static List<LoopDriver> drivers(
-            Store store, Proposer proposer, InstantSource clock, TaskMoves moves) {
-        return drivers(store, proposer, clock, moves, new LongAdder());
+            Store store,
+            Proposer proposer,
+            InstantSource clock,
+            TaskMoves moves,
+            ImagePreparer images) {
+        return drivers(store, proposer, clock, moves, images, new LongAdder());
     }
 
     private static List<LoopDriver> drivers(
@@ -62,14 +70,20 @@ public final class ControlLoops implements AutoCloseable {
             Proposer proposer,
             InstantSource clock,
             TaskMoves moves,
+            ImagePreparer images,
             LongAdder placements) {
+        var replacements = new Replacements();
         return List.of(
-                driver(store, proposer, clock, outbox -> new Orchestrator(outbox, clock, moves)),
                 driver(
                         store,
                         proposer,
                         clock,
-                        outbox -> new Scheduler(outbox, clock, moves, placements)),
+                        outbox -> new Orchestrator(outbox, clock, moves, replacements, images)),
+                driver(
+                        store,
+                        proposer,
+                        clock,
+                        outbox -> new Scheduler(outbox, clock, moves, replacements, placements)),
                 driver(
                         store,
                         proposer,
@@ -94,7 +108,7 @@ public final class ControlLoops implements AutoCloseable {
 
     /// Starts the loops. Each reads the store first.
     public void start() {
-        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, placements));
+        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, images, placements));
         drivers.add(
                 driver(
                         store,

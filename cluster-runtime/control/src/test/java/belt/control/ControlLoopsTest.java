@@ -2,6 +2,7 @@ package belt.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.control.slot.ImagePreparer;
 import belt.core.Deadline;
 import belt.model.ServiceId;
 import belt.model.TaskState;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /// The loops on their own threads, with a log on another one.
 class ControlLoopsTest {
     private final SteppedCluster cluster = new SteppedCluster();
-    private final ControlLoops loops = new ControlLoops(cluster.store, cluster.log, cluster.clock);
+    private final ControlLoops loops =
+            new ControlLoops(cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE);
     private final AtomicBoolean stop = new AtomicBoolean();
 
     private boolean await(Deadline deadline, Deadline.Condition condition)

@@ -166,10 +166,11 @@ final class Simulation {
     private void join() {
         NodeId id =
                 cluster.join(
-                                Specs.node(
-                                        "node" + names++,
-                                        Map.of("zone", zone()),
-                                        Specs.resources(4, 4096)))
+                                Specs.withRegistryImages(
+                                        Specs.node(
+                                                "node" + names++,
+                                                Map.of("zone", zone()),
+                                                Specs.resources(4, 4096))))
                         .id();
         if (cluster.node(id).number() == 0) {
             throw new AssertionError("a stored node has a number");

@@ -362,6 +362,12 @@ public final class Specs {
                 .withUpdate(update(1, order, FailureAction.CONTINUE));
     }
 
+    /// The node with a beltd that prepares and shares registry images, and supports claims.
+    public static Node withRegistryImages(Node node) {
+        return withFeatures(
+                node, List.of(), NodeDescription.CLAIMS, NodeDescription.REGISTRY_IMAGES);
+    }
+
     public static Node withStateResources(Node node) {
         return withFeatures(
                 node,

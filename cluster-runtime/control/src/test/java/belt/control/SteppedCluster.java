@@ -1,6 +1,7 @@
 package belt.control;
 
 import belt.control.loop.LoopDriver;
+import belt.control.slot.ImagePreparer;
 import belt.control.slot.TaskMoves;
 import belt.model.Availability;
 import belt.model.Node;
@@ -51,13 +52,16 @@ public final class SteppedCluster {
     /// Those of the present leader.
     public TaskMoves moves = new TaskMoves();
 
+    /// Takes effect with the next leader.
+    public ImagePreparer images = ImagePreparer.NONE;
+
     private List<LoopDriver> loops = List.of();
 
     public void lead() {
         store.resetSoft();
         alive.forEach(this::ready);
         moves = new TaskMoves();
-        loops = ControlLoops.drivers(store, log, clock, moves);
+        loops = ControlLoops.drivers(store, log, clock, moves, images);
     }
 
     public void stopLeading() {

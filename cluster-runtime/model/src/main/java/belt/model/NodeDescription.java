@@ -67,6 +67,9 @@ public record NodeDescription(
     /// The node keeps and fetches the images of the cluster, and tracks them as the leader.
     public static final String IMAGES = "images";
 
+    /// The node gets images before an update needs them, and shares images from registries with other nodes.
+    public static final String REGISTRY_IMAGES = "registry-images";
+
     /// The node supports clusters of several sites: it sends nothing in the clear to another site.
     public static final String SITES = "sites";
 
@@ -248,6 +251,10 @@ public record NodeDescription(
     /// Whether its beltd keeps claims on volumes.
     public boolean knowsClaims() {
         return features.contains(CLAIMS);
+    }
+
+    public boolean knowsRegistryImages() {
+        return features.contains(REGISTRY_IMAGES);
     }
 
     public boolean knowsVolumes() {

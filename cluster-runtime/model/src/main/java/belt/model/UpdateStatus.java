@@ -1,11 +1,15 @@
 package belt.model;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The progress of a rolling update (swarm-semantics §2.3).
 public record UpdateStatus(
         State state, Instant startedAt, @Nullable Instant completedAt, String message) {
+    /// Precedes the node and the reason in the message. Docker's API has no other field for them.
+    public static final String PULL_FAILED = " due to failure to get the image on ";
+
     /// The states; the API uses their names in lower case.
     public enum State {
         UPDATING,
@@ -18,6 +22,14 @@ public record UpdateStatus(
 
     public boolean isPaused() {
         return state == State.PAUSED || state == State.ROLLBACK_PAUSED;
+    }
+
+    /// The node that could not get the image, and the reason, if that stopped the update. No task records this failure.
+    public Optional<String> findPullFailure() {
+        int at = message.indexOf(PULL_FAILED);
+        return at < 0
+                ? Optional.empty()
+                : Optional.of(message.substring(at + PULL_FAILED.length()));
     }
 
     public boolean isCompleted() {

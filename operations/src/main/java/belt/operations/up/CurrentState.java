@@ -59,7 +59,8 @@ public record CurrentState(
     /// @param live what it is
     /// @param running how many of its tasks run
     /// @param desired how many shall
-    public record PresentService(String id, ServiceSpec live, long running, long desired) {
+    public record PresentService(
+            String id, ServiceSpec live, long running, long desired, boolean pausedByPull) {
         /// Whether an `up` made it.
         boolean ours() {
             return live.labels().containsKey(SpecHash.LABEL);

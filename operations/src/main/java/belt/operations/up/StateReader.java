@@ -201,7 +201,8 @@ public record StateReader(
                             service.id(),
                             service.spec().withNetworkNames(networks),
                             service.running(),
-                            service.running() + service.missing()));
+                            service.running() + service.missing(),
+                            service.isPausedByPull()));
         }
         return services;
     }

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import belt.operations.applications.stack.StackStep;
 import belt.operations.machines.node.AppliedEngine;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -270,6 +271,9 @@ public final class UpPlanner {
                 continue;
             }
             List<String> changes = ServiceMarks.merged(service.live(), spec).changes();
+            if (changes.isEmpty() && service.pausedByPull()) {
+                changes = List.of(StackStep.UpdateService.RESUME);
+            }
             if (!changes.isEmpty()) {
                 steps.add(new UpStep.UpdateService(service.id(), spec, changes));
             }

@@ -69,7 +69,11 @@ class UpPlannerTest {
                         services.put(
                                 spec.name(),
                                 new CurrentState.PresentService(
-                                        "id-" + spec.name(), ServiceMarks.marked(spec), 1, 1)));
+                                        "id-" + spec.name(),
+                                        ServiceMarks.marked(spec),
+                                        1,
+                                        1,
+                                        false)));
         return new CurrentState(
                 machines,
                 machines.keySet(),
@@ -231,7 +235,8 @@ class UpPlannerTest {
         nodes.put("extra", node("extra", false, Availability.ACTIVE, Map.of()));
         nodes.put("w1", node("w1", true, Availability.DRAIN, Map.of("tier", "web", "kept", "yes")));
         var services = new HashMap<>(currentState.services());
-        services.put("mine", new CurrentState.PresentService("x", draft("mine", Map.of()), 1, 1));
+        services.put(
+                "mine", new CurrentState.PresentService("x", draft("mine", Map.of()), 1, 1, false));
         var seen =
                 new CurrentState(
                         machines,
@@ -257,7 +262,7 @@ class UpPlannerTest {
         services.put(
                 "old",
                 new CurrentState.PresentService(
-                        "y", draft("old", Map.of(SpecHash.LABEL, "abc")), 1, 1));
+                        "y", draft("old", Map.of(SpecHash.LABEL, "abc")), 1, 1, false));
         var nodes = new HashMap<>(currentState.nodes());
         nodes.put(
                 "w1",

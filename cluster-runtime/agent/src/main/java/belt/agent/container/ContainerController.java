@@ -21,6 +21,7 @@ import belt.model.Mount;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
 import belt.model.TaskOption;
+import belt.model.image.PullLogin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,8 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             filled =
                     filled.change().mounts(projectFiles.prepare(filled, FileUser.of(work))).build();
         }
-        return plan.container(filled, files, places);
+        return plan.container(
+                filled.change().image(images.engineName(filled.image())).build(), files, places);
     }
 
     private List<ContainerPlan.Place> places() throws InterruptedException {

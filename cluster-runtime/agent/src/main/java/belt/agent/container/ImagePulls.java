@@ -42,8 +42,7 @@ final class ImagePulls {
         Optional<ClusterImage> ours = ClusterImage.find(image);
         // the leader knows what a name of the cluster means now, and answers at once
         boolean settled = ours.filter(name -> name.digest().isEmpty()).isEmpty();
-        if (settled
-                && engine.findImage(ours.map(ClusterImage::engineName).orElse(image)).isPresent()) {
+        if (settled && engine.findImage(engineName(image)).isPresent()) {
             return Optional.empty();
         }
         CompletableFuture<Optional<String>> pull;
@@ -60,6 +59,13 @@ final class ImagePulls {
         }
     }
 
+    /// The name by which the engine knows an image.
+    String engineName(String image) throws InterruptedException {
+        return own == null
+                ? ClusterImage.find(image).map(ClusterImage::engineName).orElse(image)
+                : own.engineName(image);
+    }
+
     /// The pull has its own thread, so that stopping one task does not cancel it for the others.
     private CompletableFuture<Optional<String>> begin(Pull spec) {
         var done = new CompletableFuture<Optional<String>>();
@@ -71,14 +77,10 @@ final class ImagePulls {
         Optional<String> failure = Optional.empty();
         try {
             LOG.info("pulling image {}", spec.image());
-            Optional<ClusterImage> ours = ClusterImage.find(spec.image());
-            if (own != null && ours.isPresent()) {
-                own.provide(ours.get());
+            if (own != null) {
+                own.provide(spec.image(), spec.credentials());
             } else {
                 engine.pull(spec.image(), spec.credentials());
-                if (own != null) {
-                    own.recordPull(spec.image(), spec.credentials());
-                }
             }
         } catch (BeltException e) {
             LOG.warn("image {} is not on this node: {}", spec.image(), e.getMessage());

@@ -196,6 +196,7 @@ public final class NodeDescriber {
 
         if (engine != null) {
             features.add(NodeDescription.IMAGES);
+            features.add(NodeDescription.REGISTRY_IMAGES);
         }
         return features;
     }

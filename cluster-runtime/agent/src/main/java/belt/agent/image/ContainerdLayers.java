@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the new layers of an image from containerd's content store, where the engine's API would export all layers. The store's location
@@ -32,13 +33,24 @@ record ContainerdLayers(Path directory) {
                     .results()
                     .forEach(root -> roots.add(Path.of(root.group(1))));
         }
-        return roots.stream()
-                .map(root -> root.resolve(BLOBS))
+        // An engine without a containerd client keeps manifests in a content store of its own.
+        return Stream.concat(
+                        roots.stream().map(root -> root.resolve(BLOBS)),
+                        Stream.of(engineRoot.resolve("content/data/blobs/sha256")))
                 .filter(blobs ->
                         ClusterImage.isDigest(id)
                                 && Files.exists(blobs.resolve(ClusterImage.hex(id))))
                 .findFirst()
                 .map(ContainerdLayers::new);
+    }
+
+    boolean has(String digest) {
+        return Files.exists(directory.resolve(ClusterImage.hex(digest)));
+    }
+
+    /// Adds a manifest or an index. The classic image store also keeps them here, for the images that it has pulled.
+    void copyDocument(String digest, Blobs blobs) throws IOException {
+        blobs.addFile(directory.resolve(ClusterImage.hex(digest)), digest);
     }
 
     /// Adds the configuration and the missing layers of an image.

@@ -64,6 +64,14 @@ final class ImageArchive {
     /// @param digests gets those of its files, by name. Files that it names already are not read again if the store has their blobs
     static ImageStore.Stored read(
             InputStream archive, ImageStore store, Map<String, String> digests) throws IOException {
+        return store.add(readBlobs(archive, store, digests));
+    }
+
+    /// Like {@link #read}, but stores only the blobs.
+    ///
+    /// @return the digest of the configuration
+    static String readBlobs(InputStream archive, ImageStore store, Map<String, String> digests)
+            throws IOException {
         var tar = new TarInput(Blobs.unpacked(archive));
         int files = 0;
         var seen = new ArrayList<String>();
@@ -101,7 +109,7 @@ final class ImageArchive {
                     .findFirst()
                     .orElseGet(() -> new IOException("its configuration is missing"));
         }
-        return store.add(config);
+        return config;
     }
 
     /// An {@link Incomplete} if the blob is the manifest that refers to the missing configuration.

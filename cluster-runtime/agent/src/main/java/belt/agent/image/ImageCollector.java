@@ -4,15 +4,18 @@ import belt.api.ImageMessage;
 import belt.core.BeltException;
 import belt.engine.DockerEngine;
 import belt.model.image.ClusterImage;
+import belt.model.image.RegistryImage;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,9 +83,10 @@ final class ImageCollector {
         if (used.isEmpty()) {
             return;
         }
+        Set<String> needed = needed(used.get().references());
+        removeCopies(copy -> !needed.contains(copy.key()), LOW);
         List<UnusedImages.Unused> unused =
-                UnusedImages.of(
-                        engine.images().list(), store.list(), needed(used.get().references()));
+                UnusedImages.of(engine.images().list(), store.list(), needed);
         unusedBefore = unused.stream().map(UnusedImages.Unused::id).collect(Collectors.toSet());
         for (UnusedImages.Unused image : unused) {
             if (before.contains(image.id()) && fullness() > LOW) {
@@ -93,6 +97,30 @@ final class ImageCollector {
             origins.retain(engine.images().list());
             if (fullness() > LOW) {
                 caches.prune(fullness() < CRITICAL ? RECENT : Duration.ZERO);
+            }
+            return true;
+        });
+        if (before.containsAll(unusedBefore)) {
+            removeCopies(_ -> true, CRITICAL);
+        }
+    }
+
+    /// Removes stored copies of registry images, the oldest first, until the store's disk is no fuller than the limit.
+    private void removeCopies(Predicate<ImageStore.Stored> which, double limit)
+            throws IOException, InterruptedException {
+        store.whileUnused(() -> {
+            for (ImageStore.Stored copy :
+                    store.copies().stream()
+                            .filter(which)
+                            .sorted(Comparator.comparing(ImageStore.Stored::added))
+                            .toList()) {
+                if (fullness(folder) > limit) {
+                    LOG.info(
+                            "removing the stored copy of image {}: the disk is nearly full",
+                            copy.key());
+                    store.remove(copy.key());
+                    store.sweep();
+                }
             }
             return true;
         });
@@ -114,6 +142,7 @@ final class ImageCollector {
             if (ClusterImage.isDigest(reference)) {
                 ids.add(reference);
             }
+            RegistryImage.find(reference).ifPresent(image -> ids.add(image.digest()));
             engine.findImage(
                             ClusterImage.find(reference)
                                     .map(ClusterImage::engineName)
@@ -150,7 +179,7 @@ final class ImageCollector {
         return Math.max(fullness(engineFolder), fullness(folder));
     }
 
-    private static double fullness(Path path) throws IOException {
+    static double fullness(Path path) throws IOException {
         if (!Files.exists(path)) {
             return 0;
         }

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,10 +83,17 @@ public final class ImageExchange implements AutoCloseable {
 
     /// Tells the leader what this node has: after each change, and at the beginning of each session.
     public synchronized void report() {
+        // Read first, so that an image that arrives meanwhile is in at least one of the lists.
+        List<String> fetching = fetcher.fetching();
         List<ImageSummary> held = store.list().stream().map(ImageStore.Stored::summary).toList();
-        if (server == null
-                && !closed
-                && !held.isEmpty()) { // a cluster without such images needs no port
+        Map<String, String> copies =
+                store.copies().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        ImageStore.Stored::key,
+                                        each -> each.manifests().getLast()));
+        // a cluster without such images needs no port
+        if (server == null && !closed && !(held.isEmpty() && copies.isEmpty())) {
             try {
                 server =
                         StreamServer.bind(
@@ -101,7 +110,8 @@ public final class ImageExchange implements AutoCloseable {
                                 node.host(),
                                 server == null ? 0 : server.port(),
                                 held,
-                                fetcher.fetching()))) {
+                                fetching,
+                                copies))) {
             LOG.debug("images are reported with the next session");
         }
     }
@@ -121,6 +131,12 @@ public final class ImageExchange implements AutoCloseable {
                         MemberCheck.anyMember(node.identity(), clock),
                         DialOptions.DEADLINE,
                         CONNECT));
+    }
+
+    void answer(ImageMessage.OrderResult result) {
+        if (!node.send().test(result)) {
+            LOG.debug("the session ended before an order was answered");
+        }
     }
 
     public void received(ImageMessage.Reply reply) {

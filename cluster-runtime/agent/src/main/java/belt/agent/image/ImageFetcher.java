@@ -31,6 +31,9 @@ final class ImageFetcher {
     private static final Duration MIN_PAUSE = Duration.ofMillis(30);
     private static final Duration MAX_PAUSE = Duration.ofMillis(500);
 
+    /// How long a node waits for other nodes before it pulls a registry image itself.
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
     /// Connects to the node that the leader has named.
     @FunctionalInterface
     interface Dialer {
@@ -68,13 +71,7 @@ final class ImageFetcher {
                     if (here.isPresent()) {
                         return here.get();
                     }
-                    fetching.add(digest);
-                    try {
-                        return fetch(digest);
-                    } finally {
-                        fetching.remove(digest);
-                        changed.run();
-                    }
+                    return announcing(digest, () -> fetch(digest));
                 });
     }
 
@@ -91,19 +88,12 @@ final class ImageFetcher {
                     leader.require(
                             number ->
                                     new ImageMessage.FindImage(
-                                            number, digest, failed, managersOnly),
+                                            number, digest, failed, managersOnly, false),
                             ImageMessage.ImageSource.class,
                             _ -> true);
             NodeId node = source.node();
             if (node == null && source.later()) {
-                // the turn is noticed soon after it has come, and those that wait long ask seldom
-                Deadline.in(GRACE)
-                        .pause(
-                                Duration.ofNanos(
-                                        Math.clamp(
-                                                (System.nanoTime() - begun) / 16,
-                                                MIN_PAUSE.toNanos(),
-                                                MAX_PAUSE.toNanos())));
+                awaitTurn(begun);
             } else if (node == null) {
                 grace = grace == null ? Deadline.in(GRACE) : grace;
                 if (!grace.pause(backoff.next())) {
@@ -118,7 +108,7 @@ final class ImageFetcher {
                 unreached = 0;
             } else {
                 try (BlobSource connected = dialer.dial(source)) {
-                    return fetchFrom(connected, digest);
+                    return fetchFrom(connected, digest, List.of());
                 } catch (BlobSource.Failed
                         | BeltException.Unreachable
                         | BeltException.MissingCredentials e) {
@@ -132,7 +122,89 @@ final class ImageFetcher {
         }
     }
 
-    private ImageStore.Stored fetchFrom(BlobSource source, String digest)
+    /// The turn is noticed soon after it has come, and those that wait long ask seldom.
+    private static void awaitTurn(long begun) throws InterruptedException {
+        Deadline.in(GRACE)
+                .pause(
+                        Duration.ofNanos(
+                                Math.clamp(
+                                        (System.nanoTime() - begun) / 16,
+                                        MIN_PAUSE.toNanos(),
+                                        MAX_PAUSE.toNanos())));
+    }
+
+    /// Runs work during which the leader may let other nodes wait for this node's copy of an image.
+    <T> T announcing(String digest, ImageStore.Work<T> work)
+            throws IOException, InterruptedException {
+        fetching.add(digest);
+        try {
+            return work.run();
+        } finally {
+            fetching.remove(digest);
+            changed.run();
+        }
+    }
+
+    /// Stores a copy of a registry image if another node has one, or is about to. Within {@link ImageStore#using} and {@link #announcing}.
+    ///
+    /// @return whether this node is to pull the image and store it for the others
+    boolean fetchCopy(String pinned) throws IOException, InterruptedException {
+        var failed = new ArrayList<NodeId>();
+        long begun = System.nanoTime();
+        Deadline deadline = Deadline.in(MAX_WAIT);
+        int unreached = 0;
+        while (store.findCopy(pinned).isEmpty() && !deadline.passed()) {
+            boolean managersOnly = unreached >= MAX_UNREACHED;
+            ImageMessage.ImageSource source =
+                    leader.find(
+                                    number ->
+                                            new ImageMessage.FindImage(
+                                                    number, pinned, failed, managersOnly, true),
+                                    ImageMessage.ImageSource.class)
+                            .orElse(null);
+            if (source == null) {
+                return false;
+            }
+            NodeId node = source.node();
+            if (node != null) {
+                try (BlobSource connected = dialer.dial(source)) {
+                    fetchFrom(
+                            connected,
+                            fetchManifests(connected, pinned, source.manifest()),
+                            List.of(pinned, source.manifest()));
+                } catch (BlobSource.Failed
+                        | BeltException.Unreachable
+                        | BeltException.MissingCredentials e) {
+                    unreached += e instanceof BlobSource.Failed ? 0 : 1;
+                    LOG.warn(
+                            "fetching image {} from {} failed: {}",
+                            pinned,
+                            source.host(),
+                            e.getMessage());
+                    failed.add(node);
+                }
+            } else if (source.later()) {
+                awaitTurn(begun);
+            } else {
+                return source.share();
+            }
+        }
+        return false;
+    }
+
+    /// @return the digest of the configuration that they name
+    private String fetchManifests(BlobSource source, String pinned, String manifest)
+            throws BlobSource.Failed, InterruptedException {
+        try {
+            fetchBlob(source, pinned);
+            fetchBlob(source, manifest);
+            return RegistryManifests.forThisNode(store.blobs()).requireConfig(pinned, manifest);
+        } catch (IOException | BeltException.InvalidInput e) {
+            throw new BlobSource.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ImageStore.Stored fetchFrom(BlobSource source, String digest, List<String> manifests)
             throws IOException, InterruptedException {
         fetchBlob(source, digest);
         int fetched = 0;
@@ -141,7 +213,7 @@ final class ImageFetcher {
             fetched += fetchBlob(source, layer) ? 1 : 0;
         }
         LOG.info("fetched image {}: {} of {} layers were missing", digest, fetched, layers.size());
-        return store.add(digest);
+        return store.add(digest, manifests);
     }
 
     /// @return whether it was missing

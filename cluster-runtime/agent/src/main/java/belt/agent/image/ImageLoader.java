@@ -28,39 +28,40 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
     ///
     /// @param image pinned
     void load(ClusterImage image) throws IOException, InterruptedException {
-        for (String present : List.of(image.digest(), localName(image.digest()))) {
+        load(image.digest(), image.engineName(), () -> fetcher.require(image.digest()));
+    }
+
+    /// @param digest of the image's configuration
+    /// @param source returns the image from the store, after fetching it if necessary
+    void load(String digest, String name, ImageStore.Work<ImageStore.Stored> source)
+            throws IOException, InterruptedException {
+        for (String present : List.of(digest, localName(digest))) {
             if (engine.findImage(present).isPresent()) { // built here, or known by another name
-                engine.images().tag(present, image.engineName());
+                engine.images().tag(present, name);
                 return;
             }
         }
         boolean containerd = engine.images().usesContainerd();
-        ImageStore.Stored stored = fetcher.require(image.digest());
+        ImageStore.Stored stored = source.run();
         try {
             int known = knownLayers(stored, containerd);
             send(
-                    image.engineName(),
+                    name,
                     containerd && known > 0
-                            ? out ->
-                                    new OciArchive(out, store.blobs())
-                                            .write(stored, image.engineName(), known)
-                            : out ->
-                                    ImageArchive.write(
-                                            stored, image.engineName(), known, store.blobs(), out));
+                            ? out -> new OciArchive(out, store.blobs()).write(stored, name, known)
+                            : out -> ImageArchive.write(stored, name, known, store.blobs(), out));
         } catch (BeltException.OperationFailed
                 | BeltException.InvalidInput
                 | BeltException.Unreachable e) {
             LOG.warn(
                     "loading image {} again, verified and with all layers: {}",
-                    image.digest(),
+                    digest,
                     e.getMessage());
             for (String blob : stored.blobs()) {
                 store.verify(blob);
             }
-            ImageStore.Stored verified = fetcher.require(image.digest());
-            send(
-                    image.engineName(),
-                    out -> ImageArchive.write(verified, image.engineName(), 0, store.blobs(), out));
+            ImageStore.Stored verified = source.run();
+            send(name, out -> ImageArchive.write(verified, name, 0, store.blobs(), out));
         }
     }
 
@@ -121,14 +122,14 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
     private int knownLayers(ImageStore.Stored image, boolean containerd)
             throws InterruptedException {
         List<ImageStore.Stored> nearestFirst =
-                store.list().stream()
+                store.all().stream()
                         .filter(other -> shared(image, other) > 0)
                         .sorted(Comparator.comparingInt(other -> -shared(image, other)))
                         .toList();
         Set<String> loaded = containerd && !nearestFirst.isEmpty() ? loaded() : Set.of();
         for (ImageStore.Stored other : nearestFirst) {
             if (containerd
-                    ? loaded.contains(other.digest())
+                    ? loaded.contains(other.key())
                     : engine.findImage(other.digest()).isPresent()) {
                 return shared(image, other);
             }

@@ -41,7 +41,7 @@ final class ImageOrigins {
 
     private final Path folder;
 
-    /// The credentials of the latest pull from each repository. They are never written to disk here.
+    /// The latest credentials for each repository. They are never written to disk here.
     private final Map<String, Secret> logins = new ConcurrentHashMap<>();
 
     ImageOrigins(Path folder) {
@@ -60,10 +60,14 @@ final class ImageOrigins {
                 .replaceFirst(":[^:/]*$", "");
     }
 
-    void pulled(String id, String reference, @Nullable Secret login) {
+    void rememberLogin(String reference, @Nullable Secret login) {
         if (login != null) {
             logins.put(repository(reference), login);
         }
+    }
+
+    void pulled(String id, String reference, @Nullable Secret login) {
+        rememberLogin(reference, login);
         write(id, new Origin(repository(reference)));
     }
 

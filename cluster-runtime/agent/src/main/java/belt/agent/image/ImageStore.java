@@ -39,13 +39,31 @@ final class ImageStore {
     ///
     /// @param layers their digests, the lowest first
     /// @param added when it came to this node
-    public record Stored(ImageSummary summary, List<String> layers, Instant added) {
+    /// @param manifests for a copy of a registry image, the pinned digest and that of this platform's manifest; otherwise empty
+    public record Stored(
+            ImageSummary summary, List<String> layers, Instant added, List<String> manifests) {
+        Stored(ImageSummary summary, List<String> layers, Instant added) {
+            this(summary, layers, added, List.of());
+        }
+
+        boolean isCopy() {
+            return !manifests.isEmpty();
+        }
+
+        /// The digest by which specs refer to it.
+        String key() {
+            return isCopy() ? manifests.getFirst() : digest();
+        }
+
         String digest() {
             return summary.digest();
         }
 
         List<String> blobs() {
-            return Stream.concat(Stream.of(digest()), layers.stream()).distinct().toList();
+            return Stream.of(manifests, List.of(digest()), layers)
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -76,9 +94,9 @@ final class ImageStore {
         for (File file : Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0])) {
             try {
                 Stored image = CODEC.decode(Files.readAllBytes(file.toPath()));
-                if (file.toPath().equals(file(image.digest()))
+                if (file.toPath().equals(file(image.key()))
                         && image.blobs().stream().allMatch(blobs::has)) {
-                    images.put(image.digest(), image);
+                    images.put(image.key(), image);
                 }
             } catch (IOException | MalformedException | BeltException e) {
                 LOG.warn("skipping image {}: {}", file, e.getMessage());
@@ -90,12 +108,26 @@ final class ImageStore {
         return blobs;
     }
 
-    List<Stored> list() {
+    /// Cluster images and copies of registry images.
+    List<Stored> all() {
         return List.copyOf(images.values());
     }
 
+    /// The cluster images.
+    List<Stored> list() {
+        return images.values().stream().filter(each -> !each.isCopy()).toList();
+    }
+
+    List<Stored> copies() {
+        return images.values().stream().filter(Stored::isCopy).toList();
+    }
+
     Optional<Stored> find(String digest) {
-        return Optional.ofNullable(images.get(digest));
+        return Optional.ofNullable(images.get(digest)).filter(each -> !each.isCopy());
+    }
+
+    Optional<Stored> findCopy(String pinned) {
+        return Optional.ofNullable(images.get(pinned)).filter(Stored::isCopy);
     }
 
     /// Runs work during which no image and no blob is collected.
@@ -127,7 +159,12 @@ final class ImageStore {
     /// Makes an image of blobs that are here.
     ///
     /// @throws IOException if one is missing
-    synchronized Stored add(String digest) throws IOException {
+    Stored add(String digest) throws IOException {
+        return add(digest, List.of());
+    }
+
+    /// @param manifests see {@link Stored}
+    synchronized Stored add(String digest, List<String> manifests) throws IOException {
         ImageConfig config = ImageConfig.parse(blobs.document(digest));
         long size = 0;
         for (String layer : Set.copyOf(config.layers())) {
@@ -145,7 +182,8 @@ final class ImageStore {
                 new Stored(
                         new ImageSummary(digest, tags, config.architecture(), size),
                         config.layers(),
-                        clock.instant());
+                        clock.instant(),
+                        manifests);
         write(image);
         changed.run();
         return image;
@@ -195,8 +233,8 @@ final class ImageStore {
 
     private void write(Stored image) throws IOException {
         Files.createDirectories(folder);
-        AtomicFile.of(file(image.digest())).write(CODEC.encode(image));
-        images.put(image.digest(), image);
+        AtomicFile.of(file(image.key())).write(CODEC.encode(image));
+        images.put(image.key(), image);
     }
 
     private Path file(String digest) {
@@ -217,7 +255,7 @@ final class ImageStore {
             whileUnused(() -> {
                 littered = false;
                 blobs.retain(
-                        list().stream()
+                        all().stream()
                                 .flatMap(image -> image.blobs().stream())
                                 .collect(Collectors.toSet()));
                 return true;
@@ -233,10 +271,10 @@ final class ImageStore {
             return true;
         }
         Files.deleteIfExists(blobs.file(blob));
-        for (Stored image : list()) {
+        for (Stored image : all()) {
             if (image.blobs().contains(blob)) {
                 LOG.warn("dropping image {}: {} is damaged on this node", image.digest(), blob);
-                remove(image.digest());
+                remove(image.key());
             }
         }
         return false;

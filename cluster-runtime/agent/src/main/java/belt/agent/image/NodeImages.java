@@ -7,10 +7,12 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
 import belt.engine.DockerEngine;
+import belt.engine.EngineProblem;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
+import belt.model.image.RegistryImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The cluster's own images on a node with an engine: for its tasks, and for the operator. Thread-safe.
+/// The images on a node with an engine: for its tasks, and for the operator. Thread-safe.
 public final class NodeImages {
     private static final Logger LOG = LoggerFactory.getLogger(NodeImages.class);
     private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(10);
@@ -48,7 +50,7 @@ public final class NodeImages {
     /// The digests of layers by their names in the engine's archives: most layers of a build are those of the last one.
     private volatile Map<String, String> savedLayers = Map.of();
 
-    private record Member(ImageExchange exchange, Thread collector) {}
+    private record Member(ImageExchange exchange, RegistryCopies copies, Thread collector) {}
 
     public NodeImages(DockerEngine engine, Path folder, InstantSource clock) {
         this.engine = engine;
@@ -93,6 +95,7 @@ public final class NodeImages {
         member =
                 new Member(
                         exchange,
+                        new RegistryCopies(engine, exchange.store(), exchange.fetcher(), folder),
                         Thread.ofVirtual().name("image-collector").start(() -> collect(collector)));
     }
 
@@ -165,6 +168,85 @@ public final class NodeImages {
                                 }));
     }
 
+    /// Puts the image of a spec into the engine, under {@link #engineName}, unless it is there.
+    ///
+    /// @param login for its registry; null if none
+    public void provide(String reference, @Nullable Secret login) throws InterruptedException {
+        Optional<ClusterImage> own = ClusterImage.find(reference);
+        if (own.isPresent()) {
+            provide(own.get());
+            return;
+        }
+        origins.rememberLogin(reference, login);
+        if (engine.findImage(engineName(reference)).isPresent()) {
+            return;
+        }
+        Optional<RegistryImage> pinned = RegistryImage.find(reference);
+        Member current = member;
+        if (pinned.isPresent() && current != null) {
+            current.copies().provide(pinned.get(), () -> pullFromRegistry(reference, login));
+        } else {
+            pullFromRegistry(reference, login);
+        }
+    }
+
+    /// The name by which the engine knows the image of a spec.
+    public String engineName(String reference) throws InterruptedException {
+        Optional<String> copy = RegistryImage.find(reference).map(RegistryImage::copyName);
+        return copy.isPresent() && engine.findImage(copy.get()).isPresent()
+                ? copy.get()
+                : ClusterImage.find(reference).map(ClusterImage::engineName).orElse(reference);
+    }
+
+    /// Carries out an order of the leader and answers it. Does not block.
+    public void received(ImageMessage.Order order) {
+        Member current = member;
+        if (current != null) {
+            Thread.ofVirtual()
+                    .name("image-order")
+                    .start(() -> current.exchange().answer(carryOut(order, current)));
+        }
+    }
+
+    private ImageMessage.OrderResult carryOut(ImageMessage.Order order, Member current) {
+        try {
+            switch (order) {
+                case ImageMessage.PrepareImages images -> prepare(images);
+                case ImageMessage.KeepCopy copy ->
+                        current.copies()
+                                .keep(
+                                        RegistryImage.find(copy.image()).orElseThrow(),
+                                        () -> pullFromRegistry(copy.image(), copy.login()));
+            }
+            return new ImageMessage.OrderResult(order.number(), "", false);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            return new ImageMessage.OrderResult(
+                    order.number(), reason, e instanceof BeltException.Unreachable);
+        }
+    }
+
+    private void prepare(ImageMessage.PrepareImages order) throws InterruptedException {
+        try {
+            provide(order.image(), order.login());
+        } catch (BeltException.Unreachable e) {
+            throw e;
+        } catch (BeltException e) {
+            // A task would start with whatever the engine has under this name.
+            if (engine.findImage(engineName(order.image())).isEmpty()) {
+                throw new BeltException.NotFound(
+                        EngineProblem.PULL,
+                        "No such image: " + order.image() + ": " + e.getMessage());
+            }
+        }
+        for (String files : order.files()) {
+            String digest = ClusterImage.find(files).map(ClusterImage::digest).orElse("");
+            if (!digest.isEmpty()) {
+                using(NodeImageProblem.UNAVAILABLE, () -> exchange().fetcher().require(digest));
+            }
+        }
+    }
+
     public ProjectFiles projectFiles() {
         return projectFiles;
     }
@@ -222,8 +304,7 @@ public final class NodeImages {
         return using(
                 NodeImageProblem.BAD_ARCHIVE,
                 () -> {
-                    engine.pull(reference, login);
-                    recordPull(reference, login);
+                    pullFromRegistry(reference, login);
                     return adopt(engine.findImage(reference).orElse(reference));
                 });
     }
@@ -243,15 +324,16 @@ public final class NodeImages {
                         return ImageConfig.volumes(exchange().store().blobs().document(digest));
                     });
         }
-        if (pull && engine.findImage(reference).isEmpty()) {
-            engine.pull(reference, login);
-            recordPull(reference, login);
+        if (pull) {
+            provide(reference, login);
         }
-        return engine.images().volumes(reference);
+        return engine.images().volumes(engineName(reference));
     }
 
-    /// Records that the engine has just pulled an image, so that the collector may remove it later.
-    public void recordPull(String reference, @Nullable Secret login) throws InterruptedException {
+    /// Also records the pull, so that the collector may remove the image later.
+    private void pullFromRegistry(String reference, @Nullable Secret login)
+            throws InterruptedException {
+        engine.pull(reference, login);
         engine.findImage(reference)
                 .filter(ClusterImage::isDigest)
                 .ifPresent(id -> origins.pulled(id, reference, login));

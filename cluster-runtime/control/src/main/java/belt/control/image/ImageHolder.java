@@ -2,8 +2,10 @@ package belt.control.image;
 
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
+import belt.control.slot.ImagePreparer;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
+import belt.model.Platform;
 import belt.model.Role;
 import belt.model.image.ClusterImage;
 import belt.store.View;
@@ -13,11 +15,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /// A connected node that can keep images, with what it reported last and what it was asked to do.
 final class ImageHolder {
     /// An image on its way to this node.
+    ///
+    /// @param source this node itself if it pulls from a registry
     record Transfer(NodeId source, Instant begun) {}
+
+    /// An error becomes part of an update's status, which is stored in the log.
+    private static final int MAX_ERROR_LENGTH = 1_000;
 
     final NodeLink link;
 
@@ -32,7 +42,10 @@ final class ImageHolder {
 
     private final Map<String, ImageSummary> held = new HashMap<>();
     private ImageMessage.ImageReport report =
-            new ImageMessage.ImageReport("", 0, List.of(), List.of());
+            new ImageMessage.ImageReport("", 0, List.of(), List.of(), Map.of());
+
+    /// Who waits for the result of each order, by its number.
+    private final Map<Long, Consumer<ImagePreparer.Result>> orders = new HashMap<>();
 
     ImageHolder(NodeLink link) {
         this.link = link;
@@ -45,7 +58,45 @@ final class ImageHolder {
                 .filter(each -> ClusterImage.isDigest(each.digest()))
                 .forEach(each -> held.put(each.digest(), each));
         incoming.keySet().retainAll(latest.fetching());
-        sent.keySet().retainAll(held.keySet());
+        sent.keySet().removeIf(digest -> !held.containsKey(digest) && !hasCopy(digest));
+    }
+
+    /// Numbers are random, because the answer to a former leader's order may arrive on this session.
+    void order(LongFunction<ImageMessage.Order> order, Consumer<ImagePreparer.Result> then) {
+        long number = ThreadLocalRandom.current().nextLong();
+        orders.put(number, then);
+        link.send(order.apply(number));
+    }
+
+    void answered(ImageMessage.OrderResult result) {
+        Consumer<ImagePreparer.Result> waiting = orders.remove(result.number());
+        if (waiting == null) {
+            return;
+        }
+        String error = result.error();
+        if (result.temporary()) {
+            waiting.accept(new ImagePreparer.Result.Unanswered());
+        } else if (error.isEmpty()) {
+            waiting.accept(new ImagePreparer.Result.Ready());
+        } else {
+            waiting.accept(
+                    new ImagePreparer.Result.Failed(
+                            error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH))));
+        }
+    }
+
+    void abandonOrders() {
+        orders.values().forEach(each -> each.accept(new ImagePreparer.Result.Unanswered()));
+        orders.clear();
+    }
+
+    /// Whether it can send the registry image with this digest.
+    boolean hasCopy(String digest) {
+        return report.copies().containsKey(digest);
+    }
+
+    Optional<Platform> platform(View view) {
+        return view.node(id()).map(node -> node.description().platform());
     }
 
     NodeId id() {

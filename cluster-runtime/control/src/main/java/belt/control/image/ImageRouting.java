@@ -2,12 +2,16 @@ package belt.control.image;
 
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
+import belt.control.slot.ImagePreparer;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
+import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
 import belt.model.image.ClusterImage;
+import belt.model.image.PullLogin;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Decides who sends an image to whom, and who keeps it (docs/adr/0180). For one thread.
 final class ImageRouting {
@@ -37,6 +42,16 @@ final class ImageRouting {
     /// How long a new leader expects more reports.
     private static final Duration SETTLING = Duration.ofSeconds(20);
 
+    /// How long nodes wait for another node's download of a registry image before one more of them pulls it.
+    static final Duration PULL_TURN = Duration.ofMinutes(2);
+
+    /// After this many pulls that gave the cluster no copy, nodes stop waiting for each other.
+    private static final int MAX_FAILED_PULLS = 2;
+
+    private record FailedPulls(int count, Instant last) {}
+
+    private final Map<String, FailedPulls> failedPulls = new HashMap<>();
+    private final CopyKeepers copyKeepers = new CopyKeepers();
     private final InstantSource clock;
     private final Instant settled;
     private final Map<NodeId, ImageHolder> holders = new HashMap<>();
@@ -50,15 +65,17 @@ final class ImageRouting {
         if (view.node(link.nodeId()).isEmpty()) {
             return; // removed, with a certificate that is still valid
         }
-        ImageHolder node =
-                holders.compute(
-                        link.nodeId(),
-                        (_, known) ->
-                                known != null && known.link.equals(link)
-                                        ? known
-                                        : new ImageHolder(link));
+        ImageHolder known = holders.get(link.nodeId());
+        if (known != null && !known.link.equals(link)) {
+            disconnected(known.link);
+        }
+        ImageHolder node = holders.computeIfAbsent(link.nodeId(), _ -> new ImageHolder(link));
         switch (message) {
-            case ImageMessage.ImageReport report -> node.reported(report);
+            case ImageMessage.ImageReport report -> {
+                countFailedPulls(node, report);
+                node.reported(report);
+            }
+            case ImageMessage.OrderResult result -> node.answered(result);
             case ImageMessage.FindImage request -> link.send(source(view, node, request));
             case ImageMessage.ListImages(long number, String name) -> {
                 List<ImageStatus> images =
@@ -88,8 +105,49 @@ final class ImageRouting {
     }
 
     void disconnected(NodeLink link) {
-        holders.computeIfPresent(
-                link.nodeId(), (_, known) -> known.link.equals(link) ? null : known);
+        ImageHolder known = holders.get(link.nodeId());
+        if (known != null && known.link.equals(link)) {
+            holders.remove(link.nodeId());
+            known.abandonOrders();
+        }
+    }
+
+    /// See {@link ImagePreparer}.
+    void prepare(NodeId node, ServiceSpec spec, Consumer<ImagePreparer.Result> then) {
+        ImageHolder holder = holders.get(node);
+        if (holder == null) {
+            then.accept(new ImagePreparer.Result.Unanswered());
+            return;
+        }
+        List<String> files =
+                spec.container().images().filter(each -> !each.equals(spec.image())).toList();
+        holder.order(
+                number ->
+                        new ImageMessage.PrepareImages(
+                                number, spec.image(), files, PullLogin.of(spec)),
+                then);
+    }
+
+    private void countFailedPulls(ImageHolder node, ImageMessage.ImageReport report) {
+        node.incoming.forEach((digest, transfer) -> {
+            if (transfer.source().equals(node.id())
+                    && !report.fetching().contains(digest)
+                    && !report.copies().containsKey(digest)) {
+                failedPulls.merge(
+                        digest,
+                        new FailedPulls(1, clock.instant()),
+                        (before, latest) -> new FailedPulls(before.count() + 1, latest.last()));
+            }
+        });
+    }
+
+    private boolean isWorthWaitingFor(
+            ImageHolder receiver, ImageHolder.Transfer transfer, String digest) {
+        FailedPulls failed = failedPulls.get(digest);
+        return transfer.begun().plus(PULL_TURN).isAfter(clock.instant())
+                && (!transfer.source().equals(receiver.id())
+                        || failed == null
+                        || failed.count() < MAX_FAILED_PULLS);
     }
 
     private boolean isComplete(View view) {
@@ -114,12 +172,18 @@ final class ImageRouting {
             if (transfer != null && transfer.begun().plus(TURN).isAfter(now)) {
                 busy.add(transfer.source());
             }
-            if ((transfer != null || each.find(digest).isPresent())
-                    && reaches(view, asking, each, request)) {
-                if (transfer == null) {
+            boolean coming =
+                    transfer != null
+                            && (!request.registry() || isWorthWaitingFor(each, transfer, digest));
+            boolean has =
+                    request.registry()
+                            ? each.hasCopy(digest)
+                            : transfer == null && each.find(digest).isPresent();
+            if ((coming || has) && reaches(view, asking, each, request)) {
+                if (has) {
                     able.add(each);
                 }
-                moreSoon |= transfer != null || each.copiesSent(digest) < MAX_COPIES;
+                moreSoon |= !has || each.copiesSent(digest) < MAX_COPIES;
             }
         }
         int limit = moreSoon ? MAX_COPIES : Integer.MAX_VALUE;
@@ -134,12 +198,12 @@ final class ImageRouting {
                                         .thenComparing(each -> each.isManager(view)))
                         .orElse(null);
         if (source == null) {
-            return new ImageMessage.ImageSource(
-                    request.number(),
-                    null,
-                    "",
-                    0,
-                    moreSoon || !able.isEmpty() || !isComplete(view));
+            boolean later = moreSoon || !able.isEmpty() || !isComplete(view);
+            boolean share = request.registry() && !later && holders.size() > 1;
+            if (share) {
+                asking.incoming.put(digest, new ImageHolder.Transfer(asking.id(), now));
+            }
+            return new ImageMessage.ImageSource(request.number(), null, "", 0, later, "", share);
         }
         source.sent.merge(digest, 1, Integer::sum);
         asking.incoming.put(digest, new ImageHolder.Transfer(source.id(), now));
@@ -148,6 +212,8 @@ final class ImageRouting {
                 source.id(),
                 source.report().host(),
                 source.report().port(),
+                false,
+                source.report().copies().getOrDefault(digest, ""),
                 false);
     }
 
@@ -157,9 +223,13 @@ final class ImageRouting {
         if (source.id().equals(asking.id()) || request.failed().contains(source.id())) {
             return false;
         }
+        if (request.registry() && !source.platform(view).equals(asking.platform(view))) {
+            return false;
+        }
+        // the port opens with the first image
         boolean listens =
                 source.report().port() > 0
-                        || source.held().isEmpty(); // the port opens with the first image
+                        || (source.held().isEmpty() && source.report().copies().isEmpty());
         return source.isManager(view)
                 || !request.managersOnly()
                         && listens
@@ -168,12 +238,22 @@ final class ImageRouting {
 
     /// Has the images that are in use or fresh kept by enough nodes: managers first, then those that have them anyway.
     void replicate(View view) {
+        Instant now = clock.instant();
+        holders.values().stream()
+                .filter(each ->
+                        view.node(each.id())
+                                .filter(node -> !node.isSilent(TaskRuntime.CONTAINER))
+                                .isEmpty())
+                .forEach(ImageHolder::abandonOrders);
         holders.keySet().removeIf(id -> view.node(id).isEmpty());
-        if (holders.values().stream().allMatch(each -> each.held().isEmpty())
-                || !isComplete(view)) {
+        failedPulls.values().removeIf(each -> each.last().plus(PULL_TURN).isBefore(now));
+        if (!isComplete(view)) {
             return;
         }
-        Instant now = clock.instant();
+        copyKeepers.replicate(view, holders.values(), now);
+        if (holders.values().stream().allMatch(each -> each.held().isEmpty())) {
+            return;
+        }
         holders.values()
                 .forEach(each ->
                         each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));

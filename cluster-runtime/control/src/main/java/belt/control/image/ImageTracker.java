@@ -2,8 +2,11 @@ package belt.control.image;
 
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
+import belt.control.slot.ImagePreparer;
 import belt.core.Deadline;
 import belt.model.ImageSummary;
+import belt.model.NodeId;
+import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.store.Store;
 import belt.store.View;
@@ -12,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /// The leader's end of the messages about images. It writes nothing to the store: nodes report again to the next leader. One thread
 /// owns the state.
-public final class ImageTracker implements AutoCloseable {
+public final class ImageTracker implements ImagePreparer, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ImageTracker.class);
     private static final Duration REPLICATION_INTERVAL = Duration.ofSeconds(2);
     private static final int QUERY_SECONDS = 5;
@@ -55,6 +59,13 @@ public final class ImageTracker implements AutoCloseable {
         inbox.add(
                 view -> result.complete(routing.find(view, image).map(ImageSummary::architecture)));
         return result.completeOnTimeout(Optional.empty(), QUERY_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    @Override
+    public CompletionStage<Result> prepare(NodeId node, ServiceSpec spec) {
+        var result = new CompletableFuture<Result>();
+        inbox.add(_ -> routing.prepare(node, spec, result::complete));
+        return result;
     }
 
     private void run() {

@@ -6,6 +6,7 @@ import belt.store.TxResult;
 import belt.store.Watch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -31,16 +32,20 @@ public final class Outbox {
     /// @param then runs on the loop's thread once the transaction was applied here. It does not run when the proposal
     ///     failed: the loop is then reopened
     public void propose(List<Action> actions, Consumer<TxResult> then) {
+        whenDone(proposer.propose(actions), then);
+    }
+
+    /// Delivers the result of other asynchronous work on the loop's thread. A failure reopens the loop.
+    public <T> void whenDone(CompletionStage<T> work, Consumer<T> then) {
         long mine = epoch.get();
-        proposer.propose(actions)
-                .whenComplete((result, error) -> {
-                    if (error != null) {
-                        fail(mine, error);
-                    } else {
-                        results.add(new Result(mine, () -> then.accept(result)));
-                    }
-                    wake();
-                });
+        work.whenComplete((result, error) -> {
+            if (error != null) {
+                fail(mine, error);
+            } else {
+                results.add(new Result(mine, () -> then.accept(result)));
+            }
+            wake();
+        });
     }
 
     private void fail(long mine, Throwable error) {
@@ -49,7 +54,8 @@ public final class Outbox {
         }
     }
 
-    private void wake() {
+    /// Makes the loop run a round. For any thread.
+    public void wake() {
         Watch current = watch;
         if (current != null) {
             current.wake();

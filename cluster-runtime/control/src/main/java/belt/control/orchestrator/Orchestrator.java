@@ -5,12 +5,15 @@ import belt.control.loop.Outbox;
 import belt.control.restart.RestartSupervisor;
 import belt.control.schedule.TrialSuspension;
 import belt.control.slot.Decisions;
+import belt.control.slot.ImagePreparer;
 import belt.control.slot.OrchestratorState;
+import belt.control.slot.Replacements;
 import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
 import belt.control.slot.TaskMoves;
 import belt.control.slot.Timers;
+import belt.control.update.Prefetch;
 import belt.control.update.Updater;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -43,6 +46,8 @@ public final class Orchestrator implements ControlLoop {
     private final Outbox outbox;
     private final InstantSource clock;
     private final TaskMoves moves;
+    private final Replacements replacements;
+    private final ImagePreparer images;
     private final TrialSuspension trial = new TrialSuspension();
     private @Nullable State state;
 
@@ -59,12 +64,30 @@ public final class Orchestrator implements ControlLoop {
             JobReconciler jobs,
             StrandedTasks stranded,
             Set<ServiceSlots> touched) {
-        static State of(Store store, Outbox outbox, InstantSource clock, TaskMoves moves) {
+        static State of(
+                Store store,
+                Outbox outbox,
+                InstantSource clock,
+                TaskMoves moves,
+                Replacements replacements,
+                ImagePreparer images) {
             var orchestratorState = new OrchestratorState(store, moves);
             var decisions = new Decisions(store, outbox, clock);
             var timers = new Timers();
             var restarts = new RestartSupervisor(orchestratorState, decisions, timers);
-            var updater = new Updater(orchestratorState, decisions, restarts, timers);
+            var updater =
+                    new Updater(
+                            orchestratorState,
+                            decisions,
+                            restarts,
+                            timers,
+                            new Prefetch.Context(
+                                    orchestratorState,
+                                    replacements,
+                                    images,
+                                    outbox,
+                                    timers,
+                                    clock));
             var stranded = new StrandedTasks(store, orchestratorState);
             var keeper = new SlotKeeper(orchestratorState, decisions, restarts, updater, stranded);
             return new State(
@@ -82,7 +105,14 @@ public final class Orchestrator implements ControlLoop {
         }
     }
 
-    public Orchestrator(Outbox outbox, InstantSource clock, TaskMoves moves) {
+    public Orchestrator(
+            Outbox outbox,
+            InstantSource clock,
+            TaskMoves moves,
+            Replacements replacements,
+            ImagePreparer images) {
+        this.replacements = replacements;
+        this.images = images;
         this.moves = moves;
         this.outbox = outbox;
         this.clock = clock;
@@ -95,7 +125,8 @@ public final class Orchestrator implements ControlLoop {
 
     @Override
     public Watch open(Store store) {
-        State fresh = State.of(store, outbox, clock, moves);
+        replacements.clear();
+        State fresh = State.of(store, outbox, clock, moves, replacements, images);
         state = fresh;
         return store.watch(
                 view -> {

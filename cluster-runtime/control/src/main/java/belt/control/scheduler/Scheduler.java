@@ -2,9 +2,11 @@ package belt.control.scheduler;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
+import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
@@ -22,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,10 +46,14 @@ public final class Scheduler implements ControlLoop {
     /// Of one spec. All other changes wait behind them in the log.
     private static final int MAX_UNDER_WAY = 3_000;
 
+    /// For one round, since each forecast scans the nodes.
+    private static final int MAX_FORECASTS = 500;
+
     private final Outbox outbox;
     private final InstantSource clock;
     private final LongAdder placements;
     private final TaskMoves moves;
+    private final Replacements replacements;
     private @Nullable State state;
 
     /// The loop's state, which is dropped when the loop is reopened.
@@ -64,7 +71,13 @@ public final class Scheduler implements ControlLoop {
     private record Retry(Instant at, TaskId task) {}
 
     /// @param placements counts the tasks that get a node
-    public Scheduler(Outbox outbox, InstantSource clock, TaskMoves moves, LongAdder placements) {
+    public Scheduler(
+            Outbox outbox,
+            InstantSource clock,
+            TaskMoves moves,
+            Replacements replacements,
+            LongAdder placements) {
+        this.replacements = replacements;
         this.moves = moves;
         this.placements = placements;
         this.outbox = outbox;
@@ -78,6 +91,7 @@ public final class Scheduler implements ControlLoop {
 
     @Override
     public Watch open(Store store) {
+        replacements.onQuestion(outbox::wake);
         var table = new NodeTable();
         var sets = new Eligibility.Sets(table);
         var needs =
@@ -155,7 +169,7 @@ public final class Scheduler implements ControlLoop {
                 .forEach(group -> group.ready |= group.need.withVolumes != null);
     }
 
-    private static void taskChanged(
+    private void taskChanged(
             State state, @Nullable Task before, @Nullable Task after, Instant now) {
         boolean soft = after == null ? before != null && before.number() == 0 : after.number() == 0;
         if (!soft) {
@@ -164,6 +178,10 @@ public final class Scheduler implements ControlLoop {
                         before); // unless it is pending, another leader placed it
             }
             state.nodeUsage.follow(before, after, now);
+            Task known = after != null ? after : before;
+            if (known != null && (after == null || after.state().terminal())) {
+                replacements.ended(known);
+            }
             return;
         }
         Task task = after != null ? after : before;
@@ -225,6 +243,8 @@ public final class Scheduler implements ControlLoop {
         List<SoftChange> reasons = new ArrayList<>();
         retry(state, now);
         wake(state, improved, now);
+        List.copyOf(state.unassignedTasks.groups())
+                .forEach(group -> deferReplacements(state, group, now));
         for (NodeId node : state.unassignedTasks.takeReadyNodes()) {
             placeOn(state, node, now, reasons);
         }
@@ -241,7 +261,7 @@ public final class Scheduler implements ControlLoop {
                 continue;
             } else if (group.ready && group.need.underWay <= MAX_UNDER_WAY / 2) {
                 group.ready = false;
-                placeMoved(state, group);
+                placeIntended(state, group);
                 place(state, group, now);
             }
             if (full == null && group.ready) {
@@ -251,6 +271,7 @@ public final class Scheduler implements ControlLoop {
             }
         }
         state.assignments.flush();
+        forecast(state, now);
         if (!reasons.isEmpty()) {
             state.store.soft(reasons);
         }
@@ -296,16 +317,75 @@ public final class Scheduler implements ControlLoop {
         }
     }
 
-    /// A task whose intended node cannot take it any more is placed like any other.
-    private void placeMoved(State state, Group group) {
+    private void forecast(State state, Instant now) {
+        var bySpec = new LinkedHashMap<Need.Key, List<Replacements.Question>>();
+        for (Replacements.Question question : replacements.questions(MAX_FORECASTS)) {
+            Service service = question.replacement().service();
+            bySpec.computeIfAbsent(
+                            new Need.Key(service.id(), service.specVersion()),
+                            _ -> new ArrayList<>())
+                    .add(question);
+        }
+        bySpec.forEach((key, questions) -> {
+            Need need = state.needs.acquire(key);
+            if (need == null) {
+                questions.forEach(each -> each.answer(null));
+                return;
+            }
+            state.store.read(view -> {
+                new ReplacementForecast(view, state.table, state.needs, need, now)
+                        .answer(questions, replacements.of(key.service()).values());
+                return true;
+            });
+            state.needs.release(need);
+        });
+    }
+
+    /// A replacement waits for the node that has its image while the old task still holds ports or resources there.
+    private void deferReplacements(State state, Group group, Instant now) {
         Need need = group.need;
-        Map<Long, NodeId> targets = moves.targets(need.key.service(), need.key.specVersion());
-        if (targets.isEmpty()) {
+        Map<Long, Replacements.Replacement> planned = replacements.of(need.key.service());
+        if (planned.isEmpty() || !group.ready) {
             return;
         }
         for (Task task : List.copyOf(group.unassigned.values())) {
-            int node = state.table.indexOf(targets.get(task.slot()));
-            if (node >= 0 && Filter.allPass(state.table, node, need)) {
+            Replacements.Replacement replacement = planned.get(task.slot());
+            if (replacement == null) {
+                continue;
+            }
+            int node = state.table.indexOf(replacement.node());
+            if (node >= 0
+                    && need.eligibility.has(node)
+                    && !Filter.hasRoom(state.table, node, need)
+                    && node == state.table.indexOf(replacement.old().nodeId())
+                    && !replacement.hasEnded()) {
+                state.unassignedTasks.remove(task);
+                state.retries.add(new Retry(now.plus(BEFORE_RETRY), task.id()));
+            }
+        }
+    }
+
+    /// The node that has prepared a task's image, or to which it is being moved; -1 if there is none or it cannot take the task any more.
+    private int intendedNode(State state, Task task, Need need) {
+        Replacements.Replacement replacement = replacements.of(task.serviceId()).get(task.slot());
+        int node =
+                state.table.indexOf(
+                        replacement != null
+                                ? replacement.node()
+                                : moves.targets(task.serviceId(), task.specVersion())
+                                        .get(task.slot()));
+        return node >= 0 && Filter.allPass(state.table, node, need) ? node : -1;
+    }
+
+    private void placeIntended(State state, Group group) {
+        Need need = group.need;
+        if (replacements.of(need.key.service()).isEmpty()
+                && moves.targets(need.key.service(), need.key.specVersion()).isEmpty()) {
+            return;
+        }
+        for (Task task : List.copyOf(group.unassigned.values())) {
+            int node = intendedNode(state, task, need);
+            if (node >= 0) {
                 assign(state, task, need, node);
             }
         }
@@ -331,7 +411,7 @@ public final class Scheduler implements ControlLoop {
     }
 
     /// Each task has its own volumes, so each is placed and explained by itself.
-    private static void placeWithVolumes(
+    private void placeWithVolumes(
             State state, Group group, ServiceSpec spec, Instant now, List<SoftChange> reasons) {
         if (!group.ready && (group.explainAt == null || group.explainAt.isAfter(now))) {
             return;
@@ -352,7 +432,8 @@ public final class Scheduler implements ControlLoop {
                 group.ready = true;
                 return;
             }
-            switch (state.store.read(view -> placement.decide(view, task))) {
+            int intended = intendedNode(state, task, need);
+            switch (state.store.read(view -> placement.decide(view, task, intended))) {
                 case VolumePlacement.Decision.Place(int node, var claims) when claims.isEmpty() ->
                         assign(state, task, need, node);
                 case VolumePlacement.Decision.Place(int node, var claims) -> {
@@ -362,6 +443,8 @@ public final class Scheduler implements ControlLoop {
                 }
                 case VolumePlacement.Decision.Wait(var why) ->
                         reason(task, noSuitableNode(why), now, reasons);
+                case VolumePlacement.Decision.Anywhere _ when intended >= 0 ->
+                        assign(state, task, need, intended);
                 case VolumePlacement.Decision.Anywhere _ -> unrestricted.add(task);
             }
         }

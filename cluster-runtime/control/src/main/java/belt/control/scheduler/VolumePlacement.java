@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Decides where the tasks of one spec go because of their volumes. An instance serves one round of the scheduler.
@@ -64,7 +65,8 @@ final class VolumePlacement {
         }
     }
 
-    Decision decide(View view, Task task) {
+    /// @param preferred the node for a first claim if it is suitable; -1 for none
+    Decision decide(View view, Task task, int preferred) {
         ClaimedPlace place = ClaimedPlace.of(view, spec, task.slot());
         if (place.volumes().isEmpty()) {
             return withoutClaims(view, task);
@@ -76,7 +78,7 @@ final class VolumePlacement {
             return switch (withoutClaims(view, task)) {
                 case Decision.Place(int node, _) -> new Decision.Place(node, place.volumes());
                 case Decision.Wait wait -> wait;
-                case Decision.Anywhere _ -> firstClaim(view, place.volumes());
+                case Decision.Anywhere _ -> firstClaim(view, place.volumes(), preferred);
             };
         }
         VolumeClaim claim = place.claims().getFirst();
@@ -96,7 +98,7 @@ final class VolumePlacement {
     }
 
     /// Prefers a node that suits the other services with these volumes, and that has no outdated copy of them.
-    private Decision firstClaim(View view, List<String> volumes) {
+    private Decision firstClaim(View view, List<String> volumes, int preferred) {
         List<ServiceSpec> sharing =
                 view.services().stream()
                         .filter(service -> !service.id().equals(need.key.service()))
@@ -124,19 +126,18 @@ final class VolumePlacement {
                         .filter(each -> each.getValue().superseded())
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
+        Predicate<Node> suitable =
+                each ->
+                        Constraints.allMatch(constraints, each)
+                                && (claimed.isEmpty() || claimed.contains(each.id()))
+                                && !outdated.contains(each.id());
+        boolean fits = preferred >= 0 && Filter.allPass(table, preferred, need);
         int node =
-                new Spread(
-                                table,
-                                need,
-                                now,
-                                each ->
-                                        Constraints.allMatch(constraints, each)
-                                                && (claimed.isEmpty()
-                                                        || claimed.contains(each.id()))
-                                                && !outdated.contains(each.id()))
-                        .next();
+                fits && suitable.test(table.node(preferred))
+                        ? preferred
+                        : new Spread(table, need, now, suitable).next();
         if (node < 0) {
-            node = new Spread(table, need, now).next();
+            node = fits ? preferred : new Spread(table, need, now).next();
         }
         return node < 0
                 ? new Decision.Wait(Rejections.ofAll(table, need).text())

@@ -22,10 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class UpdateRun {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /// The update of one slot: it waits for the new task, and then for the delay.
+    /// The update of one slot: it waits for the images, for the new task, and then for the delay.
     static final class Worker {
         TaskId task;
         @Nullable Instant restUntil;
+
+        /// Set while the images are on their way; {@link #task} is then the old task.
+        @Nullable Prefetch prefetch;
 
         Worker(TaskId task) {
             this.task = task;
@@ -46,6 +49,9 @@ final class UpdateRun {
     final Map<TaskId, Instant> made = new HashMap<>();
 
     int failures;
+
+    /// Why a slot kept its old task for lack of an image; null if none did.
+    @Nullable String pullFailure;
 
     /// Set by a failure: workers finish, no further slot is started.
     boolean stopped;
@@ -105,7 +111,12 @@ final class UpdateRun {
         Instant ran = made.remove(task);
         boolean inTime =
                 ran != null && (ran.equals(Instant.EPOCH) || ran.plus(monitor()).isAfter(now));
-        if (!inTime || onFailure() == FailureAction.CONTINUE) {
+        return inTime && countFailure();
+    }
+
+    /// @return whether one more failure exceeds the allowed number
+    boolean countFailure() {
+        if (onFailure() == FailureAction.CONTINUE) {
             return false;
         }
         failures++;

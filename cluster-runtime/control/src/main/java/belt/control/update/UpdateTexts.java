@@ -25,26 +25,29 @@ public final class UpdateTexts {
                 back ? State.ROLLBACK_COMPLETED : State.COMPLETED,
                 before.startedAt(),
                 now,
-                back ? "rollback completed" : "update completed");
+                back
+                        ? "rollback completed"
+                                + before.findPullFailure().map(UpdateTexts::pullFailed).orElse("")
+                        : "update completed");
     }
 
     /// @param asked whether the rollback's own failure action is another rollback, which is impossible
     static UpdateStatus paused(
-            @Nullable UpdateStatus before, TaskId task, Instant now, boolean asked) {
+            @Nullable UpdateStatus before, String cause, Instant now, boolean asked) {
         boolean back = UpdateRun.rollingBack(before);
         return new UpdateStatus(
                 back ? State.ROLLBACK_PAUSED : State.PAUSED,
                 before == null ? now : before.startedAt(),
                 null,
-                (back && asked ? "rollback paused" : "update paused") + because(task));
+                (back && asked ? "rollback paused" : "update paused") + cause);
     }
 
-    static UpdateStatus rolledBack(@Nullable UpdateStatus before, TaskId task, Instant now) {
+    static UpdateStatus rolledBack(@Nullable UpdateStatus before, String cause, Instant now) {
         return new UpdateStatus(
                 State.ROLLBACK_STARTED,
                 before == null ? now : before.startedAt(),
                 null,
-                "update rolled back" + because(task));
+                "update rolled back" + cause);
     }
 
     /// The status of a rollback that a user requested.
@@ -52,7 +55,11 @@ public final class UpdateTexts {
         return new UpdateStatus(State.ROLLBACK_STARTED, now, null, "manually requested rollback");
     }
 
-    private static String because(TaskId task) {
+    static String pullFailed(String failure) {
+        return UpdateStatus.PULL_FAILED + failure;
+    }
+
+    static String taskFailed(TaskId task) {
         return " due to failure or early termination of task " + task;
     }
 }

@@ -16,7 +16,9 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.TaskOption;
+import belt.model.TaskRuntime;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.UpdateStatus.State;
@@ -44,13 +46,16 @@ public final class Updater {
     private final Decisions decisions;
     private final RestartSupervisor restarts;
     private final Timers timers;
+    private final Prefetch.Context prefetching;
     private final Map<ServiceId, UpdateRun> runs = new HashMap<>();
 
     public Updater(
             OrchestratorState orchestratorState,
             Decisions decisions,
             RestartSupervisor restarts,
-            Timers timers) {
+            Timers timers,
+            Prefetch.Context prefetching) {
+        this.prefetching = prefetching;
         this.orchestratorState = orchestratorState;
         this.decisions = decisions;
         this.restarts = restarts;
@@ -59,6 +64,7 @@ public final class Updater {
 
     public void forget(ServiceId service) {
         runs.remove(service);
+        prefetching.replacements().remove(service);
     }
 
     /// Whether an update of this slot is in progress.
@@ -81,7 +87,7 @@ public final class Updater {
             advance(slots, run, standing);
             return;
         }
-        runs.remove(service.id());
+        forget(service.id());
         boolean moving = orchestratorState.moves().has(service);
         boolean back = !moving && UpdateRun.rollingBack(status);
         List<SlotKey> stale =
@@ -160,6 +166,10 @@ public final class Updater {
         if (worker == null) {
             return;
         }
+        if (worker.prefetch != null) {
+            awaitImages(slots, run, key, worker.task, worker.prefetch);
+            return;
+        }
         Optional<Slot> slot = slots.slot(key);
         slot.ifPresent(some -> followMove(slots, worker, some));
         Task task = slot.flatMap(some -> some.find(worker.task)).orElse(null);
@@ -172,6 +182,7 @@ public final class Updater {
                 run.made.computeIfPresent(worker.task, (_, _) -> decisions.now());
                 stopOthers(slots, slot.get(), task);
             }
+            prefetching.replacements().remove(slots.service().id(), key.number());
             worker.restUntil = decisions.now().plus(run.config.delay());
             if (run.config.delay().isPositive()) {
                 timers.add(worker.restUntil, slots.service().id(), null);
@@ -180,6 +191,64 @@ public final class Updater {
         if (!decisions.now().isBefore(worker.restUntil)) {
             run.workers.remove(key);
         }
+    }
+
+    private void awaitImages(
+            ServiceSlots slots, UpdateRun run, SlotKey key, TaskId old, Prefetch prefetch) {
+        Slot slot =
+                slots.slot(key)
+                        .filter(each ->
+                                open(slots, each)
+                                        && each.tasks().stream()
+                                                .anyMatch(task ->
+                                                        decisions.desired(task)
+                                                                != TaskState.REMOVE))
+                        .orElse(null);
+        if (slot == null) {
+            abandon(slots, run, key);
+        } else if (findServing(slots, slot).filter(task -> task.id().equals(old)).isEmpty()) {
+            abandon(slots, run, key);
+            begin(slots, run, slot);
+        } else {
+            switch (prefetch.advance()) {
+                case WAITING -> {}
+                case READY -> watch(run, slot, successor(slots, run, slot));
+                case FAILED -> {
+                    abandon(slots, run, key);
+                    String cause = UpdateTexts.pullFailed(prefetch.failure());
+                    run.pullFailure = cause;
+                    if (run.countFailure()) {
+                        stop(slots, run, cause);
+                    }
+                }
+            }
+        }
+    }
+
+    private void abandon(ServiceSlots slots, UpdateRun run, SlotKey key) {
+        run.workers.remove(key);
+        prefetching.replacements().remove(slots.service().id(), key.number());
+    }
+
+    /// The outdated task that runs in a slot, unless an up-to-date one runs there too.
+    private Optional<Task> findServing(ServiceSlots slots, Slot slot) {
+        Service service = slots.service();
+        List<Task> running =
+                decisions.live(slot).stream()
+                        .filter(task ->
+                                task.state() == TaskState.RUNNING
+                                        && !orchestratorState.onInvalidNode(service, task))
+                        .toList();
+        return running.stream().anyMatch(task -> orchestratorState.fresh(service, task))
+                ? Optional.empty()
+                : Slot.newest(running);
+    }
+
+    private boolean canPrefetch(ServiceSlots slots, Task old) {
+        Node node = orchestratorState.node(old.nodeId());
+        return slots.service().spec().task().runtime() == TaskRuntime.CONTAINER
+                && node != null
+                && node.description().knowsRegistryImages();
     }
 
     /// Follows a new task that lost its node before it ran: the update then waits for its replacement.
@@ -197,12 +266,37 @@ public final class Updater {
     }
 
     private void begin(ServiceSlots slots, UpdateRun run, Slot slot) {
+        Task serving = findServing(slots, slot).orElse(null);
+        if (serving != null && startsFirst(slots, run, slot)) {
+            // A former leader or a paused update may have left a replacement that does not run yet.
+            watch(
+                    run,
+                    slot,
+                    decisions.live(slot).stream()
+                            .filter(task -> isUsable(slots, task))
+                            .findFirst()
+                            .orElseGet(() -> successor(slots, run, slot)));
+        } else if (serving != null && canPrefetch(slots, serving)) {
+            stopOthers(slots, slot, serving);
+            var worker = new Worker(serving.id());
+            worker.prefetch = new Prefetch(prefetching, slots, slot.key(), serving);
+            run.workers.put(slot.key(), worker);
+            step(slots, run, slot.key());
+        } else {
+            replaceNow(slots, run, slot);
+        }
+    }
+
+    private boolean isUsable(ServiceSlots slots, Task task) {
+        return !task.state().terminal()
+                && orchestratorState.fresh(slots.service(), task)
+                && !orchestratorState.onInvalidNode(slots.service(), task);
+    }
+
+    private void replaceNow(ServiceSlots slots, UpdateRun run, Slot slot) {
         Task ready = null;
         for (Task task : decisions.live(slot)) {
-            boolean usable =
-                    !task.state().terminal()
-                            && orchestratorState.fresh(slots.service(), task)
-                            && !orchestratorState.onInvalidNode(slots.service(), task);
+            boolean usable = isUsable(slots, task);
             if (usable && decisions.desired(task) == TaskState.RUNNING) {
                 stopOthers(slots, slot, task);
                 run.workers.put(slot.key(), new Worker(task.id()));
@@ -219,7 +313,10 @@ public final class Updater {
             run.workers.put(slot.key(), new Worker(ready.id()));
             return;
         }
-        Task next = successor(slots, run, slot);
+        watch(run, slot, successor(slots, run, slot));
+    }
+
+    private static void watch(UpdateRun run, Slot slot, Task next) {
         run.made.put(next.id(), Instant.EPOCH);
         run.workers.put(slot.key(), new Worker(next.id()));
     }
@@ -258,7 +355,7 @@ public final class Updater {
     /// Stops tasks that were abandoned before their placement, but were placed nevertheless.
     private void stopStragglers(ServiceSlots slots, UpdateRun run, Slot slot) {
         Worker worker = run.workers.get(slot.key());
-        if (worker != null && !startsFirst(slots, run, slot)) {
+        if (worker != null && worker.prefetch == null && !startsFirst(slots, run, slot)) {
             slot.find(worker.task).ifPresent(next -> stopOthers(slots, slot, next));
         }
     }
@@ -273,8 +370,7 @@ public final class Updater {
                     && run.made.containsKey(task.id())
                     && run.countsAsFailure(task.id(), decisions.now())
                     && !run.stopped) {
-                run.stopped = true;
-                stop(slots.service(), run, task);
+                stop(slots, run, UpdateTexts.taskFailed(task.id()));
             }
         }
     }
@@ -285,14 +381,22 @@ public final class Updater {
                 && spec.task().restart().conditionOrDefault() != RestartCondition.ANY;
     }
 
-    private void stop(Service service, UpdateRun run, Task failed) {
+    private void stop(ServiceSlots slots, UpdateRun run, String cause) {
+        run.stopped = true;
+        run.workers.values().removeIf(worker -> worker.prefetch != null);
+        Service service = slots.service();
         UpdateStatus status = decisions.status(service);
         boolean asked = run.onFailure() == FailureAction.ROLLBACK;
         if (asked && !UpdateRun.rollingBack(status) && service.previousSpec() != null) {
-            rollBack(service, UpdateTexts.rolledBack(status, failed.id(), decisions.now()));
+            rollBack(service, UpdateTexts.rolledBack(status, cause, decisions.now()));
             return;
         }
-        UpdateStatus paused = UpdateTexts.paused(status, failed.id(), decisions.now(), asked);
+        pause(service, cause, asked);
+    }
+
+    private void pause(Service service, String cause, boolean asked) {
+        UpdateStatus paused =
+                UpdateTexts.paused(decisions.status(service), cause, decisions.now(), asked);
         LOG.warn("service {}: {}", service.spec().name(), paused.message());
         decisions.status(service, paused);
     }
@@ -332,8 +436,14 @@ public final class Updater {
         if (run.moving) {
             orchestratorState.moves().remove(service.id());
         }
+        if (!run.stopped && run.pullFailure != null) {
+            // The failures were tolerated, but an update that left outdated tasks has not
+            // completed.
+            run.stopped = true;
+            pause(service, run.pullFailure, false);
+        }
         if (run.stopped) {
-            runs.remove(service.id());
+            forget(service.id());
             return;
         }
         Instant now = decisions.now();
@@ -342,7 +452,7 @@ public final class Updater {
             timers.add(run.finishAt, service.id(), null);
         }
         if (!now.isBefore(run.finishAt)) {
-            runs.remove(service.id());
+            forget(service.id());
             complete(service, decisions.status(service));
             slots.touchWhole();
         }

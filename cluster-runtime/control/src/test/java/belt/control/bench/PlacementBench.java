@@ -7,6 +7,8 @@ import belt.control.loop.LoopDriver;
 import belt.control.loop.Outbox;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.scheduler.Scheduler;
+import belt.control.slot.ImagePreparer;
+import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
 import belt.model.Node;
 import belt.model.NodeState;
@@ -48,11 +50,24 @@ public final class PlacementBench {
         var first = new Outbox(log);
         orchestrator =
                 new LoopDriver(
-                        new Orchestrator(first, clock, new TaskMoves()), first, store, clock);
+                        new Orchestrator(
+                                first,
+                                clock,
+                                new TaskMoves(),
+                                new Replacements(),
+                                ImagePreparer.NONE),
+                        first,
+                        store,
+                        clock);
         var second = new Outbox(log);
         scheduler =
                 new LoopDriver(
-                        new Scheduler(second, clock, new TaskMoves(), new LongAdder()),
+                        new Scheduler(
+                                second,
+                                clock,
+                                new TaskMoves(),
+                                new Replacements(),
+                                new LongAdder()),
                         second,
                         store,
                         clock);

@@ -7,6 +7,8 @@ import belt.api.Message;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.dispatcher.NodeLink;
+import belt.control.slot.ImagePreparer;
+import belt.core.Secret;
 import belt.model.Availability;
 import belt.model.ImageSummary;
 import belt.model.Location;
@@ -45,7 +47,7 @@ class ImageRoutingTest {
         final NodeId id;
 
         Member(Role role, String site) {
-            Node node = Specs.node("node" + cluster.alive.size());
+            Node node = Specs.withRegistryImages(Specs.node("node" + cluster.alive.size()));
             id =
                     cluster.join(
                                     new Node(
@@ -64,8 +66,20 @@ class ImageRoutingTest {
         }
 
         Member has(ImageSummary... images) {
-            tell(new ImageMessage.ImageReport("host", 7947, List.of(images), List.of()));
+            tell(new ImageMessage.ImageReport("host", 7947, List.of(images), List.of(), Map.of()));
             return this;
+        }
+
+        Member hasCopy() {
+            tell(
+                    new ImageMessage.ImageReport(
+                            "host", 7947, List.of(), List.of(), Map.of(ONE, TWO)));
+            return this;
+        }
+
+        ImageMessage.ImageSource findCopy() {
+            tell(new ImageMessage.FindImage(1, ONE, List.of(), false, true));
+            return (ImageMessage.ImageSource) got.removeLast();
         }
 
         void tell(ImageMessage.ToLeader message) {
@@ -73,7 +87,7 @@ class ImageRoutingTest {
         }
 
         ImageMessage.ImageSource find(boolean managersOnly, NodeId... failed) {
-            tell(new ImageMessage.FindImage(1, ONE, List.of(failed), managersOnly));
+            tell(new ImageMessage.FindImage(1, ONE, List.of(failed), managersOnly, false));
             return (ImageMessage.ImageSource) got.removeLast();
         }
 
@@ -122,6 +136,70 @@ class ImageRoutingTest {
                         .toList(),
                 "amd64",
                 1);
+    }
+
+    @Test
+    void oneNodePullsARegistryImageAndTheOthersWaitForItsCopy() {
+        Member first = worker();
+        List<Member> others = Stream.generate(this::worker).limit(20).toList();
+        assertThat(first.findCopy().share()).isTrue();
+        assertThat(others).allMatch(each -> each.findCopy().later());
+
+        first.hasCopy();
+        assertThat(others.getFirst().findCopy())
+                .isEqualTo(
+                        new ImageMessage.ImageSource(1, first.id, "host", 7947, false, TWO, false));
+    }
+
+    @Test
+    void aSingleNodeStoresNoCopy() {
+        assertThat(manager().findCopy().share()).isFalse();
+    }
+
+    @Test
+    void nodesStopWaitingForPullsThatHangOrFail() {
+        Member first = worker();
+        Member second = worker();
+        first.findCopy();
+        cluster.clock.advance(ImageRouting.PULL_TURN);
+        assertThat(second.findCopy().later()).isFalse();
+        assertThat(worker().findCopy().later()).isTrue();
+
+        first.has();
+        second.has();
+        assertThat(List.of(worker(), worker())).noneMatch(each -> each.findCopy().later());
+    }
+
+    @Test
+    void aSecondNodeKeepsTheImageOfASingleReplicaWithoutItsLogin() {
+        Member runner = worker();
+        cluster.lead();
+        Secret login = Secret.of("login");
+        cluster.create(
+                Specs.withImage(Specs.replicated("web", 1), "web@" + ONE).withRegistryAuth(login));
+        cluster.settle();
+        List<Member> others = Stream.generate(this::worker).limit(9).toList();
+        withView(routing::replicate);
+        assertThat(((ImageMessage.KeepCopy) runner.got.getFirst()).login()).isEqualTo(login);
+        assertThat(others).allMatch(each -> each.got.isEmpty());
+
+        runner.hasCopy();
+        withView(routing::replicate);
+        withView(routing::replicate);
+        assertThat(others)
+                .flatMap(each -> each.got)
+                .singleElement()
+                .matches(each -> ((ImageMessage.KeepCopy) each).login() == null);
+    }
+
+    @Test
+    void anOrderEndsWithItsSession() {
+        Member node = worker();
+        var results = new ArrayList<ImagePreparer.Result>();
+        routing.prepare(node.id, Specs.replicated("web", 1), results::add);
+        assertThat(results).isEmpty();
+        routing.disconnected(node);
+        assertThat(results).containsExactly(new ImagePreparer.Result.Unanswered());
     }
 
     @ParameterizedTest
@@ -174,7 +252,7 @@ class ImageRoutingTest {
         Member failed = manager().has(image(ONE));
         routing.disconnected(worker().has(image(ONE)));
         assertThat(worker().find(false, failed.id))
-                .isEqualTo(new ImageMessage.ImageSource(1, null, "", 0, false));
+                .isEqualTo(new ImageMessage.ImageSource(1, null, "", 0, false, "", false));
     }
 
     @Test

@@ -55,7 +55,8 @@ public final class LeaderRole implements AutoCloseable {
             DispatcherSettings dispatching,
             InstantSource clock) {
         this.membership = membership;
-        this.loops = new ControlLoops(store, proposer, clock);
+        this.images = new ImageTracker(store, clock);
+        this.loops = new ControlLoops(store, proposer, clock, images);
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
@@ -66,7 +67,6 @@ public final class LeaderRole implements AutoCloseable {
         this.notifier = new Notifier(store, proposer, HttpWebhookSender.DEFAULT);
         this.health = new HealthMonitor(store, membership::members, notifier, clock);
         this.volumes = new VolumeSurveys(store);
-        this.images = new ImageTracker(store, clock);
     }
 
     public void start() {

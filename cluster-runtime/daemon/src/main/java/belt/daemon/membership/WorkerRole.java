@@ -400,6 +400,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case NetworkMessage.FoundName reply ->
                     runtime.directory().ifPresent(each -> each.received(reply));
             case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));
+            case ImageMessage.Order order ->
+                    runtime.images().ifPresent(each -> each.received(order));
             case ImageMessage.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
             case RoleMessage.RaftLeft answer -> {
                 CompletableFuture<String> waiting = raftLeft.get();

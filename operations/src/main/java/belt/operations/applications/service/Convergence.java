@@ -140,7 +140,10 @@ public final class Convergence {
                                 new BeltException.OperationFailed(
                                         ServiceProblem.DOES_NOT_RUN,
                                         "the update of " + now.name() + " was rolled back");
-                        Stalled.lastFailure(poll.client(), now).ifPresent(problem::withDetail);
+                        now.updateStatus()
+                                .flatMap(UpdateStatus::findPullFailure)
+                                .or(() -> Stalled.lastFailure(poll.client(), now))
+                                .ifPresent(problem::withDetail);
                         throw problem.withRemedy("belt why " + now.name());
                     }
                     if (dependency.condition() == Dependency.Condition.SERVICE_UP
@@ -404,6 +407,11 @@ public final class Convergence {
                                     + service.name()
                                     + " is paused: "
                                     + service.updateStatus().orElseThrow().message());
+            if (service.updateStatus().flatMap(UpdateStatus::findPullFailure).isPresent()) {
+                throw problem.withDetail(
+                                "the old tasks keep running; correct the image or the login, and deploy again")
+                        .withRemedy("belt help images");
+            }
             Stalled.lastFailure(client, service).ifPresent(problem::withDetail);
             throw problem.withRemedy("belt service ps " + service.name());
         }

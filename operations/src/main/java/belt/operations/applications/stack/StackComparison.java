@@ -146,6 +146,9 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                                 spec.withNetworkNames(networks),
                                 Ownership.WHOLE)
                         .lines();
+        if (differences.isEmpty() && before.isPausedByPull()) {
+            differences = List.of(StackStep.UpdateService.RESUME);
+        }
         return differences.isEmpty()
                 ? new StackStep.Keep("service", spec.name(), "")
                 : new StackStep.UpdateService(before.id(), spec, differences);

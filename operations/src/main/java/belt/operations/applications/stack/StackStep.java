@@ -210,6 +210,9 @@ public sealed interface StackStep extends Step<StackRun> {
     /// @param differences the lines that the plan shows
     record UpdateService(String id, ServiceSpec spec, List<String> differences)
             implements StackStep {
+        /// The plan line for an unchanged spec, which resumes a paused update when it is sent again.
+        public static final String RESUME = "resume the update, which could not get its image";
+
         @Override
         public PlannedChange planned() {
             return HostAccessPlan.highlight(

@@ -1,4 +1,4 @@
-package belt.agent.container;
+package belt.model.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,20 +1,19 @@
-package belt.agent.container;
+package belt.model.image;
 
 import belt.core.Secret;
 import belt.core.json.JsonReader;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
-import belt.model.image.ImageName;
 import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the login with which a task's image is pulled. A service keeps its login when its image changes, and the engine's classic image
 /// store sends a login to any registry. Compose services therefore use it only for its own registry; other services behave as in Swarm.
-final class PullLogin {
+public final class PullLogin {
     private PullLogin() {}
 
-    static @Nullable Secret of(ServiceSpec spec) {
+    public static @Nullable Secret of(ServiceSpec spec) {
         Secret login = spec.registryAuth();
         return login != null
                         && TaskOption.followsCompose(spec)
