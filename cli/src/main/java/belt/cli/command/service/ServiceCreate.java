@@ -13,12 +13,14 @@ import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.core.Secret;
 import belt.model.ContainerFeatures;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.EnvFile;
+import belt.operations.applications.service.ImageDigests;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.HostAccessPlan;
@@ -136,12 +138,14 @@ final class ServiceCreate implements Command {
                 .run(() -> {
                     Apis apis = call.apis();
                     Apis.Reached manager = apis.manager();
+                    Secret login = ServiceFlags.login(call, registryAuth, wanted);
+                    ServiceSpec pinned = ImageDigests.pin(manager.client(), wanted, "", login);
                     String id =
                             manager.client()
                                     .services()
                                     .create(
-                                            ResourceKind.requireFileIds(manager.client(), wanted),
-                                            ServiceFlags.login(call, registryAuth, wanted));
+                                            ResourceKind.requireFileIds(manager.client(), pinned),
+                                            login);
                     // without --name the cluster chooses one
                     String made = wanted.name().isEmpty() ? id : wanted.name();
                     call.out().result(Result.of("service", made, "created").with("id", id), id);

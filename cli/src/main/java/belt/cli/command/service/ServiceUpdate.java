@@ -12,6 +12,7 @@ import belt.client.Preflight;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.core.Secret;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
@@ -19,6 +20,7 @@ import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ForeignWriters;
+import belt.operations.applications.service.ImageDigests;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
@@ -138,11 +140,17 @@ final class ServiceUpdate implements Command {
                     if (call.has(rollback)) {
                         client.services().rollback(seen);
                     } else {
+                        Secret login = ServiceFlags.login(call, registryAuth, spec);
                         client.services()
                                 .change(
                                         seen.id(),
-                                        live -> changed(call, client, seen, live),
-                                        ServiceFlags.login(call, registryAuth, spec));
+                                        live ->
+                                                ImageDigests.pin(
+                                                        client,
+                                                        changed(call, client, seen, live),
+                                                        live.image(),
+                                                        login),
+                                        login);
                     }
                     guard.reassignClaims();
                     call.out()
