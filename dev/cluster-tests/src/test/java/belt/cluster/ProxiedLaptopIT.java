@@ -38,7 +38,11 @@ class ProxiedLaptopIT {
             """;
 
     @TempDir private Path folder;
-    @AutoClose private NetworkBed bed;
+
+    @SuppressWarnings("NullAway.Init") // started by the test
+    @AutoClose
+    private NetworkBed bed;
+
     private final Terminal sh = new Terminal();
 
     @Test

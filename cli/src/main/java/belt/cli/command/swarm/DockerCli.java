@@ -73,6 +73,12 @@ final class DockerCli {
             env.remove("DOCKER_TLS_VERIFY");
             env.remove("DOCKER_CERT_PATH");
         }
+        if (machine.provider().equals("local")) {
+            // A proxy has no route to a local machine. Docker prefers the uppercase variable.
+            Optional<String> direct =
+                    call.io().variable("NO_PROXY").or(() -> call.io().variable("no_proxy"));
+            env.put("NO_PROXY", direct.map(list -> list + ",").orElse("") + Apis.address(machine));
+        }
         return builder;
     }
 
