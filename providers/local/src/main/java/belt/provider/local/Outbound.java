@@ -101,7 +101,7 @@ final class Outbound {
 
     private String resolver(Fabric fabric) {
         List<String> domains = new HostResolver(host.root()).searchDomains();
-        return "# Written by belt at each boot. Remove this line to keep your changes.\nnameserver "
+        return "# Written by belt. Remove this line to keep your changes across restarts.\nnameserver "
                 + fabric.router()
                 + (domains.isEmpty() ? "" : "\nsearch " + String.join(" ", domains))
                 + "\n";
