@@ -76,7 +76,8 @@ class RegistryDeploymentTest {
                                 .put("sha256:" + latest.repeat(64), "Descriptor", "digest")
                                 .bytes());
             } else {
-                throw new ApiError(401, "token has expired");
+                // This is the status that Docker Engine uses if the token service refuses.
+                throw new ApiError(500, "token has expired");
             }
         };
     }

@@ -98,9 +98,9 @@ final class ServiceLogins {
                 && ask(manager, image, login) == Answer.DENIED) {
             kept.add(service.name());
             out.warnOnce(
-                    "the registry rejects your login for "
+                    "the registry did not accept your login for "
                             + image
-                            + ", so the cluster keeps its stored login; run docker login");
+                            + ", so the cluster keeps its stored login; run docker login, or add --with-registry-auth to store yours anyway");
             return;
         }
         try {
@@ -122,7 +122,8 @@ final class ServiceLogins {
                     scope == Images.LoginScope.ALL
                             || (scope == Images.LoginScope.PRIVATE
                                     && !ImageName.registry(image).equals(ImageName.DOCKER_HUB)
-                                    && ask(manager, image, NONE) == Answer.DENIED);
+                                    && ask(manager, image, NONE) == Answer.DENIED
+                                    && ask(manager, image, forLookup(image)) == Answer.GRANTED);
         };
     }
 
@@ -141,10 +142,12 @@ final class ServiceLogins {
                     try {
                         manager.images().distribution(image, login);
                         return Answer.GRANTED;
-                    } catch (BeltException.MissingCredentials _) {
-                        return Answer.DENIED;
-                    } catch (BeltException _) {
+                    } catch (BeltException.NotFound _) {
                         return Answer.UNKNOWN;
+                    } catch (BeltException e) {
+                        // Engines report a rejected login with the same status as an outage.
+                        out.detail(image + ": " + e.getMessage());
+                        return Answer.DENIED;
                     }
                 });
     }

@@ -164,7 +164,9 @@ public final class StackRun {
                     && ClusterImage.find(spec.image()).isEmpty()) {
                 out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
             }
-            requests.add(new ImageInspector.Request(spec, login(spec), running, pull));
+            requests.add(
+                    new ImageInspector.Request(
+                            spec, pull ? login(spec) : Secret.of(""), running, pull));
         }
         imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
         // A one-off container is inspected only to see that a node has its image.
