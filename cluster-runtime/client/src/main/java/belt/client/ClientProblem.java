@@ -8,7 +8,7 @@ public enum ClientProblem implements ProblemCode {
             "api.unreachable",
             "Check that the machine is running with belt ls, and read its log with belt logs --unit beltd NODE"),
     CONNECTION_LOST(
-            "api.connection-lost", "Run the same command again, or use a different manager"),
+            "api.connection-lost", "Check whether the command took effect before you run it again"),
     TLS("api.tls-failed", "Renew the node's certificate by provisioning the machine again"),
     NO_CERTIFICATE(
             "api.no-certificate",
