@@ -202,8 +202,7 @@ class RealMachineIT {
 
     /// The command that runs a script as root on the server, without belt.
     private String login(String script) {
-        return "ssh -F none -i vm/key -o IdentitiesOnly=yes -o BatchMode=yes -o UserKnownHostsFile=vm/known_hosts -o ConnectTimeout=60 -o ServerAliveInterval=30 admin@%s %s"
-                .formatted(address, quoted("sudo sh -ec " + quoted(script)));
+        return VmLogin.command(address, script);
     }
 
     private static String quoted(String word) {
