@@ -68,6 +68,9 @@ class RegistryDeploymentTest {
             if (!exchange.path().startsWith("/distribution/")) {
                 api.answer(exchange);
             } else if (decode(Objects.toString(exchange.header("X-Registry-Auth"), ""))
+                    .contains("outsider")) {
+                throw ApiError.notFound("no such repository");
+            } else if (decode(Objects.toString(exchange.header("X-Registry-Auth"), ""))
                     .contains(password)) {
                 exchange.send(
                         200,
@@ -176,6 +179,23 @@ class RegistryDeploymentTest {
         belt(0, "service update --rollback shop_web");
         assertThat(tasks().getLast().spec().image()).endsWith("1");
         assertThat(loginOf(tasks().getLast().spec())).contains("second");
+    }
+
+    @Test
+    void anUpdateThatCannotResolveItsTagDoesNotKeepTheOldDigest() {
+        belt(0, "service create -d --with-registry-auth --name shop_web registry.test/web:1");
+        assertThat(web().spec().image()).contains("@");
+        belt(0, "service update -d --image registry.test/web:1 shop_web");
+        assertThat(web().spec().image()).isEqualTo("registry.test/web:1");
+        assertThat(loginOf(web().spec())).contains("first");
+    }
+
+    @Test
+    void aUserWhoCannotSeeTheImageDoesNotReplaceTheStoredLogin() throws IOException {
+        belt(0, "compose up -d");
+        login("outsider:valid");
+        belt(0, "compose up -d");
+        assertThat(loginOf(web().spec())).contains("ann");
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class ImageDigests {
                         container.image(resolve(manager, spec.image(), current, login)));
     }
 
-    /// Returns the name unchanged if no registry resolves it, because the image may exist only on the nodes.
+    /// Returns the name unchanged if no registry resolves it, because the nodes may have the image or a stored login for it.
     private static String resolve(
             ClusterClient manager, String image, String current, Secret login) {
         if (ImageName.tagged(image).equals(ImageName.tagged(current))
@@ -34,7 +34,7 @@ public final class ImageDigests {
             String digest = manager.images().distribution(image, login).digest();
             return digest.isEmpty() ? image : image + "@" + digest;
         } catch (BeltException _) {
-            return current.startsWith(image + "@") ? current : image;
+            return image;
         }
     }
 }

@@ -95,7 +95,7 @@ final class ServiceLogins {
         }
         if (match != LoginMatch.NONE
                 && scope != Images.LoginScope.ALL
-                && ask(manager, image, login) == Answer.DENIED) {
+                && !mayReplace(match, ask(manager, image, login))) {
             kept.add(service.name());
             out.warnOnce(
                     "the registry did not accept your login for "
@@ -110,6 +110,12 @@ final class ServiceLogins {
             // The operator's role may deploy the stack, but not change this service.
             out.warn(service.name() + " keeps its stored registry login: " + e.getMessage());
         }
+    }
+
+    /// Some registries answer "not found" to a user without access.
+    private static boolean mayReplace(LoginMatch match, Answer answer) {
+        return answer == Answer.GRANTED
+                || (answer == Answer.UNKNOWN && match == LoginMatch.SAME_USER);
     }
 
     private boolean isWanted(ClusterClient manager, LoginMatch match, String image) {
