@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -50,7 +51,18 @@ public final class RegistryLogins {
             return new RegistryLogins(environment, List.of()).read(registry);
         }
         Environment user = environment.withEnv(sudo.userEnv());
-        JsonObject login = new RegistryLogins(user, sudo.asUser(environment)).read(registry);
+        JsonObject login;
+        try {
+            login = new RegistryLogins(user, sudo.asUser(environment)).read(registry);
+        } catch (BeltException e) {
+            // For example, the user's keyring is locked in an SSH session.
+            if (configFile(user).equals(configFile(environment))) {
+                throw e;
+            }
+            return Optional.of(new RegistryLogins(environment, List.of()).read(registry))
+                    .filter(RegistryLogins::hasSecret)
+                    .orElseThrow(() -> e);
+        }
         return hasSecret(login) || configFile(user).equals(configFile(environment))
                 ? login
                 : new RegistryLogins(environment, List.of()).read(registry);

@@ -76,7 +76,7 @@ public final class Sudo {
     ///
     /// @param current its value in belt's environment
     Optional<String> deploymentVariable(String name, Optional<String> current) {
-        if (current.isPresent() && !REPLACED.contains(name)) {
+        if (current.isPresent() && !isSetBySudo(name, current.get())) {
             return current;
         }
         if (caller.isEmpty()) {
@@ -96,6 +96,15 @@ public final class Sudo {
                             + name);
         }
         return current;
+    }
+
+    /// Any value other than root's is the user's choice, as in `sudo USER=app belt`.
+    private static boolean isSetBySudo(String name, String value) {
+        return switch (name) {
+            case "USER", "LOGNAME" -> value.equals("root");
+            case "HOME" -> value.equals("/root") || value.equals(System.getProperty("user.home"));
+            default -> REPLACED.contains(name);
+        };
     }
 
     private void warn(String text) {

@@ -100,6 +100,28 @@ class SudoTest {
     }
 
     @Test
+    void aValueOnSudosCommandLineWins() {
+        Environment environment = environment(Optional.of(new SudoCaller(USER, true)));
+        assertThat(environment.withEnv(Map.of("HOME", "/srv")).deploymentVariable("HOME"))
+                .contains("/srv");
+    }
+
+    @Test
+    void usesRootsLoginIfTheUsersHelperFails() throws Exception {
+        write(".docker/config.json", "{\"credsStore\": \"missing\"}");
+        write(
+                "root/.docker/config.json",
+                "{\"auths\": {\"registry.test\": {\"auth\": \"cm9vdDpwdw==\"}}}");
+        Environment environment =
+                environment(Optional.of(new SudoCaller(Map.of("HOME", directory.toString()), true)))
+                        .withEnv(Map.of("HOME", directory.resolve("root").toString()));
+        Secret login = RegistryLogins.of(environment, "registry.test/app");
+        assertThat(Base64.getUrlDecoder().decode(login.reveal()))
+                .asString(StandardCharsets.UTF_8)
+                .contains("root");
+    }
+
+    @Test
     void warnsOfVariablesThatItCannotRestore() {
         Environment inScript = environment(Optional.of(new SudoCaller(USER, false)));
         assertThat(inScript.deploymentVariable("TAG")).isEmpty();
