@@ -10,6 +10,7 @@ import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
@@ -55,6 +56,41 @@ class BindMountsTest {
                         .prepare(spec.container(), new FileUser("web", 1, false))
                         .getFirst()
                         .source());
+    }
+
+    @Test
+    void aPathInRootsHomeStaysUntilTheFileNamesAnother() throws Exception {
+        Path file = folder.resolve("compose.yaml");
+        Files.writeString(
+                file,
+                "services: {db: {image: hello, volumes: ['~/data:/data', '${HOME}/wal:/wal']}}");
+        try (ServedWorld world = ServedWorld.in(folder, 1, TestCluster.builder())) {
+            BeltRun run = world.run();
+            run.env.remove("HOME");
+            String[] up = {"compose", "up", "-d", "-y", "-p", "shop"};
+            Files.writeString(folder.resolve(".env"), "HOME=/root");
+            run.belt(0, up);
+
+            Files.writeString(folder.resolve(".env"), "HOME=/home/ann");
+            run.belt(0, up);
+            assertThat(run.out).contains("nothing to do");
+            assertThat(run.err).contains("keeps using /root/data instead of /home/ann/data");
+
+            run.belt(0, "compose", "down", "-y", "-p", "shop");
+            Files.writeString(file, Files.readString(file).replace("~", "/home/ann"));
+            run.belt(0, up);
+            assertThat(
+                            world.served()
+                                    .nodes()
+                                    .api()
+                                    .services()
+                                    .require("shop_db")
+                                    .spec()
+                                    .container()
+                                    .mounts())
+                    .extracting(Mount::source)
+                    .containsExactly("/home/ann/data", "/root/wal");
+        }
     }
 
     @Test

@@ -19,6 +19,13 @@ public record Bind(
         Path project,
         boolean local,
         @Nullable BindKind declared) {
+    /// The name of the claim that keeps a stack's services on the node that has this absolute path.
+    public static String claimOfNodePath(String stack, String path) {
+        return new BindVolume(
+                        stack, BindKind.HOST, Path.of("/").relativize(Path.of(path).normalize()))
+                .name();
+    }
+
     Path source() {
         return Path.of(mount.source()).normalize();
     }

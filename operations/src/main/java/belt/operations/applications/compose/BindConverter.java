@@ -7,14 +7,40 @@ import belt.operations.applications.bind.Bind;
 import belt.operations.applications.bind.BindKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Finds the bind mounts that a deployment does not simply pass to the nodes.
 record BindConverter(Compose compose) {
+    private static final String ROOT_HOME = "/root";
+
     /// The key in {@link Compose#places} of a source that a file has written as a relative path.
     static String placeKey(Path source) {
         return Compose.path("binds", source.toString());
+    }
+
+    /// The key in {@link Compose#places} of a source that a file has written with `~` or `$HOME`.
+    static String homeKey(String source) {
+        return Compose.path("home-binds", source);
+    }
+
+    /// Maps each source that depends on the home directory to the path that it has for root.
+    Map<String, String> rootPaths(Collection<ServiceSpec> services) {
+        var paths = new HashMap<String, String>();
+        for (ServiceSpec spec : services) {
+            for (Mount mount : spec.container().mounts()) {
+                String source = mount.source();
+                if (mount.type().equals("bind") && compose.places().containsKey(homeKey(source))) {
+                    String home = compose.variables().apply("HOME").orElse(ROOT_HOME);
+                    if (!home.equals(ROOT_HOME) && (source + "/").startsWith(home + "/")) {
+                        paths.put(source, ROOT_HOME + source.substring(home.length()));
+                    }
+                }
+            }
+        }
+        return paths;
     }
 
     List<Bind> convert(String key, JsonObject service, ServiceSpec spec) {

@@ -157,7 +157,13 @@ final class Preparation {
             return scalar;
         }
         try {
-            return scalar.quoted(project.variables().fill(scalar.text()));
+            String filled = project.variables().fill(scalar.text());
+            if (scalar.text().contains("$HOME") || scalar.text().contains("${HOME")) {
+                project.findings()
+                        .places()
+                        .put(BindConverter.homeKey(filled.split(":", 2)[0]), scalar.where());
+            }
+            return scalar.quoted(filled);
         } catch (BeltException.InvalidInput e) {
             throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {

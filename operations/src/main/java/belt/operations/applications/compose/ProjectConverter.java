@@ -95,6 +95,7 @@ public final class ProjectConverter {
                         builds,
                         pulls,
                         binds(),
+                        new BindConverter(compose).rootPaths(services.values()),
                         external,
                         volumes.optedOut(),
                         List.copyOf(notices)));

@@ -133,7 +133,9 @@ final class ServiceReader {
     private Map<String, Object> bind(Map<String, Object> mount, YamlNode part) {
         String written = String.valueOf(mount.get("source"));
         Map<String, Object> resolved = absolute(mount, "source", part);
-        if (!written.startsWith("/") && !written.startsWith("~")) {
+        if (written.startsWith("~")) {
+            places.put(BindConverter.homeKey(project.resolve(written).toString()), part.where());
+        } else if (!written.startsWith("/")) {
             places.put(BindConverter.placeKey(project.resolve(written)), part.where());
         }
         return resolved;

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /// @param builds by service name
 /// @param pulls by service name
 /// @param binds the bind mounts that the planner has to resolve
+/// @param rootPaths for each bind source that depends on the home directory, the path that it has for root
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
 /// @param notices warnings for the operator
@@ -24,12 +25,13 @@ public record StackSource(
         Map<String, ServiceBuild> builds,
         Map<String, PullPolicy> pulls,
         List<Bind> binds,
+        Map<String, String> rootPaths,
         Set<ObjectName> external,
         Set<String> unclaimed,
         List<String> notices) {
     static final StackSource NONE =
             new StackSource(
-                    Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Set.of(), Set.of(),
+                    Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Set.of(), Set.of(),
                     List.of());
 
     /// For objects that come from no file, but are deployed in an order.
@@ -40,6 +42,7 @@ public record StackSource(
                 Map.of(),
                 Map.of(),
                 List.of(),
+                Map.of(),
                 Set.of(),
                 Set.of(),
                 List.of());
@@ -51,7 +54,28 @@ public record StackSource(
 
     StackSource withPulls(Map<String, PullPolicy> other) {
         return new StackSource(
-                places, dependencies, builds, other, binds, external, unclaimed, notices);
+                places,
+                dependencies,
+                builds,
+                other,
+                binds,
+                rootPaths,
+                external,
+                unclaimed,
+                notices);
+    }
+
+    StackSource withBinds(List<Bind> other) {
+        return new StackSource(
+                places,
+                dependencies,
+                builds,
+                pulls,
+                other,
+                rootPaths,
+                external,
+                unclaimed,
+                notices);
     }
 
     String place(ObjectName object) {
