@@ -184,10 +184,31 @@ class GlobalOptionsTest {
         belt(0, "--host node2 machine stop --plan");
         assertThat(run.out).isEqualTo("~ machine node2  stop\n");
         run.belt(2, "--host", "", "upgrade", "--plan");
-        run.env.put("BELT_NODES", "node2");
-        belt(0, "ls -q");
-        assertThat(run.out).isEqualTo("node2\n");
-        belt(2, "down demo.yaml" + FORCE);
+        belt(2, "--host node2 down demo.yaml" + FORCE);
+    }
+
+    @Test
+    void theHostSelectsTheManagerBesideMachineNames() {
+        for (String line : List.of("create 1gb node9", "rm node2", "stop node2", "up demo.yaml")) {
+            belt(0, line + " --plan");
+            String plan = run.out;
+            belt(0, "--host node1 " + line + " --plan");
+            assertThat(run.out).as(line).isEqualTo(plan);
+        }
+    }
+
+    @Test
+    void theNodesVariableNeverReplacesArguments() {
+        for (String line : List.of("ls -q", "cert renew --plan", "active", "status", "use")) {
+            run.env.remove("BELT_NODES");
+            int exit = run.run(line.split(" "));
+            String out = run.out;
+            run.env.put("BELT_NODES", "node1");
+            belt(exit, line);
+            assertThat(run.out).as(line).isEqualTo(out);
+        }
+        run.run("cert", "renew", "--plan");
+        assertThat(run.err).contains("BELT_NODES only selects the manager");
     }
 
     @Test

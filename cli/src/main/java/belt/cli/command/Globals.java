@@ -109,7 +109,7 @@ public final class Globals {
 
     /// The options that commands such as `shell` and `apply` pass on to the commands that they run.
     public static final List<Opt<?>> INHERITED =
-            List.of(CONTEXT, NODES, STRICT_HOST_KEYS, TIMEOUT, PARALLEL, MAX_NAMES);
+            List.of(CONTEXT, STRICT_HOST_KEYS, TIMEOUT, PARALLEL, MAX_NAMES);
 
     private static final List<String> PROGRESS_KINDS =
             List.of("auto", "tty", "plain", "json", "off");

@@ -79,6 +79,7 @@ public final class Spec {
     private String arguments = "";
     private Reach reach = Reach.ALL;
     private Target target = Target.API;
+    private boolean asksManager;
     private final List<Opt<?>> options = new ArrayList<>();
     private final List<Example> examples = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -128,6 +129,16 @@ public final class Spec {
 
     public Target target() {
         return target;
+    }
+
+    /// Lets `--host` select the manager that the command consults, although its target would reject the option.
+    public Spec askingManager() {
+        this.asksManager = true;
+        return this;
+    }
+
+    public boolean asksManager() {
+        return asksManager;
     }
 
     /// Adds options.

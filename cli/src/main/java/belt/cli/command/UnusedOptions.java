@@ -10,17 +10,13 @@ public final class UnusedOptions {
     private UnusedOptions() {}
 
     /// Runs before the command, and after `--host` has replaced any missing arguments.
-    public static void check(Call call) {
+    public static void check(Call call) throws InterruptedException {
         Spec spec = call.spec();
         switch (spec.target()) {
             case API -> {}
-            case CLUSTER, NAMED_CLUSTER -> {
-                if (call.values().isSet(Globals.NODES)) {
-                    throw unsupported(
-                            call, Globals.NODES, "the command cannot be limited to a node");
-                }
-            }
-            case MACHINES -> reject(call, Globals.NODES, "name the machines in the arguments");
+            case CLUSTER, NAMED_CLUSTER ->
+                    checkHost(call, "the command cannot be limited to a node");
+            case MACHINES -> checkHost(call, "name the machines in the arguments");
             case NO_CLUSTER -> {
                 reject(call, Globals.CONTEXT, "the command does not work on a selected cluster");
                 reject(call, Globals.NODES, "the command does not work on a node");
@@ -30,6 +26,7 @@ public final class UnusedOptions {
                 warn(call, Globals.NODES);
             }
         }
+        warnOfNodesVariable(call);
         if (!spec.noPlan().isEmpty()) {
             rejectLimits(call);
         }
@@ -37,6 +34,40 @@ public final class UnusedOptions {
             if (!Globals.ALL.contains(option) && !spec.options().contains(option)) {
                 warn(call, option);
             }
+        }
+    }
+
+    /// Unlike `--host`, its variable does not replace arguments: it may be set for a whole session to select a manager.
+    private static void warnOfNodesVariable(Call call) {
+        Spec spec = call.spec();
+        String variable = Globals.NODES.variable();
+        if (spec.takesNodes()
+                && call.io().variable(variable).isPresent()
+                && call.arguments().size() < spec.arguments().split(" +", -1).length
+                && spec.options().stream().noneMatch(own -> own.variable().equals(variable))) {
+            call.out()
+                    .warn(
+                            variable
+                                    + " only selects the manager to ask; to limit belt "
+                                    + spec.name()
+                                    + ", name the nodes");
+        }
+    }
+
+    private static void checkHost(Call call, String reason) throws InterruptedException {
+        if (!call.spec().asksManager()) {
+            reject(call, Globals.NODES, reason);
+        } else if (call.spec().target().usesCurrentCluster()) {
+            requireKnownHost(call);
+        }
+    }
+
+    /// Some commands ask their manager only after a change, or continue if it does not answer.
+    ///
+    /// @throws BeltException.NotFound if `--host` selects no machine
+    public static void requireKnownHost(Call call) throws InterruptedException {
+        if (call.given(Globals.NODES)) {
+            call.selection().of(call.get(Globals.NODES));
         }
     }
 
@@ -55,7 +86,8 @@ public final class UnusedOptions {
         }
     }
 
-    private static void reject(Call call, Opt<?> option, String reason) {
+    /// @throws BeltException.InvalidInput if the option is on the command line
+    public static void reject(Call call, Opt<?> option, String reason) {
         if (call.given(option)) {
             throw unsupported(call, option, reason);
         }
@@ -63,10 +95,9 @@ public final class UnusedOptions {
 
     private static BeltException unsupported(Call call, Opt<?> option, String reason) {
         String command = "belt " + call.spec().name();
-        String source = call.given(option) ? name(option) : option.variable();
         return new BeltException.InvalidInput(
                         CliProblem.UNSUPPORTED_OPTION,
-                        command + " does not support " + source + ": " + reason)
+                        command + " does not support " + name(option) + ": " + reason)
                 .withDetail("nothing was changed")
                 .withRemedy(command + " --help");
     }

@@ -37,11 +37,6 @@ public record Values(
         return options.containsKey(option);
     }
 
-    /// Whether the option is set, on the command line or by its variable.
-    public boolean isSet(Opt<?> option) {
-        return given(option) || !env.getOrDefault(option.variable(), "").isEmpty();
-    }
-
     /// The same with this value for an option.
     Values with(Opt<?> option, String value) {
         var changed = new HashMap<>(options);

@@ -35,7 +35,11 @@ public final class CommandHelp {
         }
         switch (spec.target()) {
             case API, MACHINES -> {}
-            case CLUSTER, NAMED_CLUSTER -> taken.addAll(Globals.NODES.names());
+            case CLUSTER, NAMED_CLUSTER -> {
+                if (!spec.asksManager()) {
+                    taken.addAll(Globals.NODES.names());
+                }
+            }
             case NO_CLUSTER, NONE -> {
                 taken.addAll(Globals.NODES.names());
                 taken.addAll(Globals.CONTEXT.names());

@@ -19,8 +19,7 @@ public final class NodesOption {
 
     /// @throws BeltException.InvalidInput if the command would work on more nodes than the option names
     public static Values apply(Spec spec, Values values) {
-        // tune and version have their own --nodes, which shares the variable.
-        if (!values.isSet(Globals.NODES) || !values.given(Globals.NODES) && hasOwnVariable(spec)) {
+        if (!values.given(Globals.NODES)) {
             return values;
         }
         if (values.find(Globals.NODES).orElseThrow().isEmpty()) {
@@ -30,9 +29,6 @@ public final class NodesOption {
         List<String> syntax = List.of(spec.arguments().split(" +"));
         if (lacksNodes(spec, syntax, values.arguments())) {
             return values.withNodesAsArguments();
-        }
-        if (!values.given(Globals.NODES)) {
-            return values; // arguments override the variable
         }
         for (String selector : selectors(spec, syntax, values.arguments())) {
             if (SEVERAL.matcher(selector).find()) {
@@ -49,11 +45,6 @@ public final class NodesOption {
             }
         }
         return values;
-    }
-
-    private static boolean hasOwnVariable(Spec spec) {
-        return spec.options().stream()
-                .anyMatch(option -> option.variable().equals(Globals.NODES.variable()));
     }
 
     private static boolean lacksNodes(Spec spec, List<String> syntax, List<String> arguments) {

@@ -10,7 +10,7 @@ public enum CliProblem implements ProblemCode {
     OTHER_CLUSTER(
             "cli.other-cluster",
             "Select one cluster: check --context, BELT_CONTEXT and the cluster file"),
-    UNSUPPORTED_OPTION("cli.unsupported-option", "Omit the option, or unset its variable"),
+    UNSUPPORTED_OPTION("cli.unsupported-option", "Run the command without the option"),
     UNKNOWN_TOPIC("cli.unknown-topic", "Run belt help topics to list the topics"),
     BAD_FORMAT("cli.bad-format", "Run belt help output to see the output formats"),
     NO_PLAN(

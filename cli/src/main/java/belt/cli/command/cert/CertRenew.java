@@ -30,6 +30,7 @@ final class CertRenew implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "cert renew", "Renew operator and node certificates")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .nodeArguments("[NODE…]")
                 .example(
                         "belt cert renew",

@@ -81,6 +81,7 @@ final class Create implements Command {
         options.addAll(List.of(bare, join, onFailure, keepFailed, budget));
         return Spec.of(Spec.Group.MACHINES, "create", "Create machines and provision them as nodes")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .arguments("SIZE [PATTERN…]")
                 .options(options.toArray(Opt<?>[]::new))
                 .example(

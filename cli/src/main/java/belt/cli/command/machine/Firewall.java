@@ -69,11 +69,13 @@ final class Firewall implements Command {
                                         "firewall apply",
                                         "Update the cluster's cloud firewall")
                                 .target(Spec.Target.CLUSTER)
+                                .askingManager()
                         : Spec.of(
                                         Spec.Group.MACHINES,
                                         "firewall plan",
                                         "Show the cluster's cloud firewall rules and pending changes")
-                                .target(Spec.Target.CLUSTER))
+                                .target(Spec.Target.CLUSTER)
+                                .askingManager())
                 .options(ranges.admin, ranges.api, ranges.operator, publish)
                 .example(
                         "belt firewall " + (apply ? "apply" : "plan"),

@@ -56,6 +56,7 @@ final class Resume implements Command {
                                         "resume",
                                         "Resume interrupted create operations")
                                 .target(Spec.Target.CLUSTER)
+                                .askingManager()
                                 .options(bare)
                                 .example("belt resume", "resume all operations, oldest first")
                                 .example("belt resume --plan", "list the interrupted operations")

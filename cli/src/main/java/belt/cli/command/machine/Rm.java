@@ -38,6 +38,7 @@ final class Rm implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "rm", "Remove machines and all their data")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .arguments("SELECTOR…")
                 .example("belt rm node4", "remove a machine after confirmation")
                 .example(

@@ -33,6 +33,7 @@ final class Doctor implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.OBSERVE, "doctor", "Diagnose node and network problems")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .nodeArguments("[NODE…]")
                 .options(fix)
                 .example("belt doctor", "check all nodes and the connectivity between them")

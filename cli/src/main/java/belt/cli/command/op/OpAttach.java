@@ -187,9 +187,6 @@ record OpAttach(CommandRunner runner) implements Command {
             command.addAll(List.of(Globals.ACCEPT_RISK.longName(), risks));
         }
         var env = call.values().exported(Globals.INHERITED);
-        env.remove(
-                Globals.NODES
-                        .variable()); // it selected the manager to ask, not the nodes to change
         env.put(Globals.YES.variable(), "true"); // asked above
         env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
         return runner.run(command, call.io().withEnv(env));

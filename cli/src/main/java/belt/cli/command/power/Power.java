@@ -53,6 +53,7 @@ final class Power implements Command {
         Spec spec =
                 Spec.of(Spec.Group.MACHINES, change.word(), summary)
                         .target(Spec.Target.MACHINES)
+                        .askingManager()
                         .arguments("SELECTOR…")
                         .options(Globals.CANARY, Globals.MAX_FAIL)
                         .example(

@@ -25,6 +25,7 @@ final class Resize implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.MACHINES, "resize", "Change the size of machines")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .arguments("SIZE SELECTOR…")
                 .options(Globals.CANARY, Globals.MAX_FAIL)
                 .example(

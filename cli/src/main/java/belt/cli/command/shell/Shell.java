@@ -35,6 +35,7 @@ record Shell(CommandRunner runner) implements Command {
                         Spec.Group.START,
                         "shell",
                         "Start an interactive shell with cluster status and tab completion")
+                .target(Spec.Target.CLUSTER)
                 .example(
                         "belt shell", "press Tab to complete commands, options, nodes and services")
                 .note(

@@ -42,6 +42,7 @@ final class Leave implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.CLUSTERS, "swarm leave", "Make nodes leave the cluster")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .arguments("SELECTOR…")
                 .options(force)
                 .example(

@@ -2,6 +2,7 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
+import belt.cli.command.UnusedOptions;
 import belt.cli.output.Yaml;
 import belt.core.BeltException;
 import belt.core.FileFailure;
@@ -48,6 +49,7 @@ final class StarterFile {
                             "you can run the Compose file in that directory on your existing cluster, or create another cluster with --provider or --server")
                     .withRemedy("belt compose up -d");
         }
+        UnusedOptions.reject(call, Globals.NODES, "to run a new cluster on a server, use --server");
         String name =
                 call.find(Globals.CONTEXT)
                         .orElseGet(() ->

@@ -3,6 +3,7 @@ package belt.cli.command.up;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.Globals;
 import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
@@ -52,6 +53,7 @@ final class Up implements Command {
         Spec spec =
                 Spec.of(Spec.Group.START, "up", "Create or update a cluster from a cluster file")
                         .target(Spec.Target.NAMED_CLUSTER)
+                        .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
                         .options(registryAuth)
@@ -83,6 +85,10 @@ final class Up implements Command {
     }
 
     private int run(Call call, ClusterFile file) throws InterruptedException {
+        if (!call.workspace().clusters().contains(file.name())) {
+            UnusedOptions.reject(call, Globals.NODES, "the cluster has no nodes yet");
+        }
+        UnusedOptions.requireKnownHost(call);
         KeyExposureGuard.offerFix(call);
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =

@@ -36,6 +36,7 @@ public final class Repair implements Command {
                         "repair",
                         "Reprovision nodes to fix missing or incorrect configuration")
                 .target(Spec.Target.MACHINES)
+                .askingManager()
                 .nodeArguments("NODE…")
                 .options(os)
                 .example(

@@ -55,6 +55,7 @@ final class Manage implements Command {
                         "manage",
                         "Expose all nodes as a single Docker host, like classic Swarm")
                 .target(Spec.Target.CLUSTER)
+                .askingManager()
                 .arguments("[DISCOVERY]")
                 .options(host, strategy, filters, clusterOptions, discovery.opt())
                 .options(tls.opts())
