@@ -32,7 +32,8 @@ list_removals() (
     export LC_ALL=C
     status=0
     case $manager in
-    apt-get) output=$(run_manager -s "$@" 2>&1) ;;
+    # apt's simulation ignores the lock, and can fail during another installation. --no-remove then protects the real run.
+    apt-get) output=$(run_manager -s "$@" 2>&1) || exit 0 ;;
     apk) output=$(apk --wait 600 "$@" --simulate 2>&1) ;;
     dnf | yum) output=$("$manager" --assumeno "$@" 2>&1) ;;
     zypper) verb=$1 && shift && output=$(run_manager --xmlout "$verb" --dry-run "$@" 2>&1) ;;
