@@ -6,6 +6,7 @@ import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.Condition;
 import belt.cluster.cloud.OwnServer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,20 +24,23 @@ class CurrentSystemsIT {
 
     private final Terminal sh = new Terminal();
     @TempDir private Path folder;
-    private CloudBed bed;
+    private @Nullable CloudBed running;
 
-    private void start(Condition system) throws Exception {
+    private CloudBed start(Condition system) throws Exception {
         Needs.assumeMet();
         Needs.assumeProgram("debootstrap");
         SampleProject.assumePrograms();
-        bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"), system);
+        CloudBed bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"), system);
+        running = bed;
         SampleProject.publish(bed.network());
         SampleProject.copyTo(folder.resolve("visits"));
         sh.open(new Operator(Operator.CLONE, folder.resolve("visits")).with(bed.environment()));
+        return bed;
     }
 
     @AfterEach
     void stop() throws InterruptedException {
+        CloudBed bed = running;
         if (bed != null) {
             System.out.println(
                     bed.askAll("journalctl -n 40 --no-pager; tail /var/log/belt/join.log"));
@@ -46,7 +50,7 @@ class CurrentSystemsIT {
 
     @Test
     void deploysToAServerWithRustToolsAndARunningContainer() throws Exception {
-        start(Condition.RUST_TOOLS);
+        CloudBed bed = start(Condition.RUST_TOOLS);
         sh.operator()
                 .file(
                         "belt.yaml",
@@ -60,11 +64,12 @@ class CurrentSystemsIT {
         assertThat(
                         bed.askAll(
                                 """
-                                sudo --version; stat --version; ssh -V
+                                export DEBIAN_FRONTEND=noninteractive http_proxy= TMPDIR=/tmp
+                                sudo --version; readlink /usr/bin/stat; ssh -V
                                 apt-get -qq update && apt-get -qq install --no-install-recommends docker.io docker-cli </dev/null
                                 docker run -d --name own busybox sleep 1d && docker inspect -f '{{.State.Pid}}' own >/run/own && echo it runs
                                 """))
-                .contains("sudo-rs", "uutils", "OpenSSH_10", "it runs");
+                .contains("sudo-rs", "/usr/bin/coreutils", "OpenSSH_10", "it runs");
 
         sh.ok(UP + "; belt use office");
         awaitServing("server");

@@ -66,14 +66,38 @@ record Image(Path root, Path packages) {
                         "dnsmasq-base",
                         "wireguard-tools",
                         "wireguard-go",
-                        "haproxy",
-                        "sudo-rs",
-                        "rust-coreutils"));
+                        "haproxy"));
+        if (rustTools) {
+            fetchRustTools(clone, system);
+        }
         try (var file = lockFile();
                 var _ = file.lock()) {
             Path root = derive(derive(system, "no-hardware.sh", packages), "image.sh", packages);
-            return new Image(rustTools ? derive(root, "rust-tools.sh", packages) : root, packages);
+            return new Image(
+                    rustTools ? derive(root, "rust-tools.sh", CACHE.resolve("rust-tools")) : root,
+                    packages);
         }
+    }
+
+    /// They come from the next Debian, because the coreutils in Debian 13 are older than any that Ubuntu has used by default.
+    private static void fetchRustTools(Path clone, Path debian13)
+            throws IOException, InterruptedException {
+        Path next = CACHE.resolve("debian-14");
+        String sources = "etc/apt/sources.list";
+        Files.createDirectories(next.resolve(sources + ".d"));
+        Files.writeString(
+                next.resolve(sources),
+                Files.readString(debian13.resolve(sources)).replace(" trixie ", " forky "));
+        fetch(
+                clone,
+                List.of(
+                        "--system",
+                        next.toString(),
+                        "rust-tools",
+                        "sudo-rs",
+                        "rust-coreutils",
+                        "libc-bin",
+                        "locales"));
     }
 
     /// The image with an engine.

@@ -4,12 +4,13 @@
 set -eu
 cp -a --reflink=auto "$1" "$2"
 cd "$2"
+mount -t proc proc proc
 mount --rbind /dev dev
 mount --bind -o ro "$3" mnt
 chroot . env -i PATH=/usr/sbin:/usr/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive sh -e <<'END'
 echo 'deb [trusted=yes] file:/mnt ./' >/tmp/local.list
 apt-get -q -o Dir::Etc::SourceList=/tmp/local.list update
-apt-get -q -o Dir::Etc::SourceList=/tmp/local.list -y --no-install-recommends install sudo-rs rust-coreutils </dev/null
+apt-get -q -o Dir::Etc::SourceList=/tmp/local.list -y --no-remove --no-install-recommends install sudo-rs rust-coreutils </dev/null
 rm /tmp/local.list /var/lib/apt/lists/_mnt*
 chmod u+s /usr/lib/cargo/bin/sudo
 ln -sf sudo-rs /usr/bin/sudo
