@@ -21,7 +21,10 @@ class NetworkBedIT {
     private static final String ADDRESS = "https://downloads.test/address";
 
     @TempDir private static Path folder;
-    @AutoClose private NetworkBed bed;
+
+    @SuppressWarnings("NullAway.Init") // each test starts its own
+    @AutoClose
+    private NetworkBed bed;
 
     @BeforeAll
     static void requirePrograms() {
