@@ -64,11 +64,11 @@ public record ServiceSummary(
         return spec.job();
     }
 
-    /// Whether its update or rollback is paused because a node could not get the image.
-    public boolean isPausedByPull() {
+    /// Whether its update or rollback is paused because a node could not get the image, or a volume was in use.
+    public boolean isPausedByObstacle() {
         return updateStatus()
                 .filter(UpdateStatus::isPaused)
-                .flatMap(UpdateStatus::findPullFailure)
+                .flatMap(UpdateStatus::findObstacle)
                 .isPresent();
     }
 

@@ -128,6 +128,11 @@ public record ServiceVolumes(ServiceSpec spec) {
         return contains(names(ClaimLabel.overlapping(spec.labels())), volume);
     }
 
+    /// Whether tasks of other projects must not start beside a task of this service that writes to the volume.
+    public boolean excludesOthersFrom(String volume) {
+        return maxTasks() > 0 && !allowsOverlap(volume);
+    }
+
     /// The volumes whose stored claims bind the service's tasks.
     public List<String> used() {
         return isGlobal()

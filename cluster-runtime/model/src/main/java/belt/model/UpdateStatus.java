@@ -10,6 +10,9 @@ public record UpdateStatus(
     /// Precedes the node and the reason in the message. Docker's API has no other field for them.
     public static final String PULL_FAILED = " due to failure to get the image on ";
 
+    /// Precedes the description of a container beside which the replacement could not start.
+    public static final String VOLUME_IN_USE = " due to a volume conflict: ";
+
     /// The states; the API uses their names in lower case.
     public enum State {
         UPDATING,
@@ -26,10 +29,21 @@ public record UpdateStatus(
 
     /// The node that could not get the image, and the reason, if that stopped the update. No task records this failure.
     public Optional<String> findPullFailure() {
-        int at = message.indexOf(PULL_FAILED);
-        return at < 0
-                ? Optional.empty()
-                : Optional.of(message.substring(at + PULL_FAILED.length()));
+        return findAfter(PULL_FAILED);
+    }
+
+    public Optional<String> findVolumeConflict() {
+        return findAfter(VOLUME_IN_USE);
+    }
+
+    /// What stopped the update before it replaced a task. The same spec can succeed once that is resolved.
+    public Optional<String> findObstacle() {
+        return findPullFailure().or(this::findVolumeConflict);
+    }
+
+    private Optional<String> findAfter(String prefix) {
+        int at = message.indexOf(prefix);
+        return at < 0 ? Optional.empty() : Optional.of(message.substring(at + prefix.length()));
     }
 
     public boolean isCompleted() {

@@ -60,7 +60,7 @@ public record CurrentState(
     /// @param running how many of its tasks run
     /// @param desired how many shall
     public record PresentService(
-            String id, ServiceSpec live, long running, long desired, boolean pausedByPull) {
+            String id, ServiceSpec live, long running, long desired, boolean pausedByObstacle) {
         /// Whether an `up` made it.
         boolean ours() {
             return live.labels().containsKey(SpecHash.LABEL);

@@ -202,7 +202,7 @@ public record StateReader(
                             service.spec().withNetworkNames(networks),
                             service.running(),
                             service.running() + service.missing(),
-                            service.isPausedByPull()));
+                            service.isPausedByObstacle()));
         }
         return services;
     }

@@ -271,7 +271,7 @@ public final class UpPlanner {
                 continue;
             }
             List<String> changes = ServiceMarks.merged(service.live(), spec).changes();
-            if (changes.isEmpty() && service.pausedByPull()) {
+            if (changes.isEmpty() && service.pausedByObstacle()) {
                 changes = List.of(StackStep.UpdateService.RESUME);
             }
             if (!changes.isEmpty()) {

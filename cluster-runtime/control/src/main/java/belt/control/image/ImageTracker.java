@@ -62,7 +62,7 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<Result> prepare(NodeId node, ServiceSpec spec) {
+    public CompletionStage<Result> prepare(NodeId node, ServiceSpec spec, long slot) {
         var result = new CompletableFuture<Result>();
         inbox.add(_ -> routing.prepare(node, spec, result::complete));
         return result;

@@ -71,7 +71,7 @@ public final class Prefetch {
                         .get(slot.number());
     }
 
-    /// Why the first node could not get the images.
+    /// Why the first node could not take the replacement, as the end of a status message.
     String failure() {
         return failure;
     }
@@ -114,7 +114,7 @@ public final class Prefetch {
             status = Status.FAILED;
         } else {
             await(
-                    context.images().prepare(node.id(), slots.service().spec()),
+                    context.images().prepare(node.id(), slots.service().spec(), slot.number()),
                     result -> answered(node, result));
         }
     }
@@ -127,16 +127,26 @@ public final class Prefetch {
                 chooseNode();
             }
             case ImagePreparer.Result.Unanswered _ -> schedule(RETRY, this::chooseNode);
-            case ImagePreparer.Result.Failed(String reason) -> {
-                if (failed.isEmpty()) {
-                    failure = node.description().hostname() + ": " + reason;
-                }
-                failed.add(node.id());
-                // The old task's node may be the only one that has the image, or can get it.
-                preferred = replacement.old().nodeId();
-                chooseNode();
-            }
+            case ImagePreparer.Result.Failed(String reason) ->
+                    fail(
+                            node,
+                            UpdateTexts.pullFailed(node.description().hostname() + ": " + reason));
+            case ImagePreparer.Result.VolumeInUse(var writer) ->
+                    fail(
+                            node,
+                            UpdateTexts.volumeInUse(
+                                    writer.describe(node.description().hostname())));
         }
+    }
+
+    private void fail(Node node, String cause) {
+        if (failed.isEmpty()) {
+            failure = cause;
+        }
+        failed.add(node.id());
+        // The old task's node may be the only one that has the image, or can get it.
+        preferred = replacement.old().nodeId();
+        chooseNode();
     }
 
     private <T> void await(CompletionStage<T> answer, Consumer<T> then) {

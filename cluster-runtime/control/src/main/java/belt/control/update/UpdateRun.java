@@ -50,8 +50,8 @@ final class UpdateRun {
 
     int failures;
 
-    /// Why a slot kept its old task for lack of an image; null if none did.
-    @Nullable String pullFailure;
+    /// Why a slot kept its old task; null if none did.
+    @Nullable String obstacle;
 
     /// Set by a failure: workers finish, no further slot is started.
     boolean stopped;

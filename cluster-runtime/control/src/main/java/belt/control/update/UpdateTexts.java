@@ -27,7 +27,12 @@ public final class UpdateTexts {
                 now,
                 back
                         ? "rollback completed"
-                                + before.findPullFailure().map(UpdateTexts::pullFailed).orElse("")
+                                + before.findPullFailure()
+                                        .map(UpdateTexts::pullFailed)
+                                        .or(() ->
+                                                before.findVolumeConflict()
+                                                        .map(UpdateTexts::volumeInUse))
+                                        .orElse("")
                         : "update completed");
     }
 
@@ -57,6 +62,10 @@ public final class UpdateTexts {
 
     static String pullFailed(String failure) {
         return UpdateStatus.PULL_FAILED + failure;
+    }
+
+    static String volumeInUse(String writer) {
+        return UpdateStatus.VOLUME_IN_USE + writer;
     }
 
     static String taskFailed(TaskId task) {

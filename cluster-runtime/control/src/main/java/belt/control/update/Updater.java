@@ -215,8 +215,8 @@ public final class Updater {
                 case READY -> watch(run, slot, successor(slots, run, slot));
                 case FAILED -> {
                     abandon(slots, run, key);
-                    String cause = UpdateTexts.pullFailed(prefetch.failure());
-                    run.pullFailure = cause;
+                    String cause = prefetch.failure();
+                    run.obstacle = cause;
                     if (run.countFailure()) {
                         stop(slots, run, cause);
                     }
@@ -436,11 +436,11 @@ public final class Updater {
         if (run.moving) {
             orchestratorState.moves().remove(service.id());
         }
-        if (!run.stopped && run.pullFailure != null) {
+        if (!run.stopped && run.obstacle != null) {
             // The failures were tolerated, but an update that left outdated tasks has not
             // completed.
             run.stopped = true;
-            pause(service, run.pullFailure, false);
+            pause(service, run.obstacle, false);
         }
         if (run.stopped) {
             forget(service.id());

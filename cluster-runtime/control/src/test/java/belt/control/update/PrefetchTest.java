@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.slot.ImagePreparer;
 import belt.control.slot.ImagePreparer.Result;
 import belt.model.Availability;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.FailureAction;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Placement;
 import belt.model.PortConfig;
 import belt.model.Protocol;
@@ -20,6 +22,8 @@ import belt.model.Task;
 import belt.model.UpdateOrder;
 import belt.model.UpdateStatus;
 import belt.model.UpdateStatus.State;
+import belt.model.VolumeWriter;
+import belt.model.VolumeWriters;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,14 +43,24 @@ class PrefetchTest {
 
     private final SteppedCluster cluster = new SteppedCluster();
     private final Deque<Pull> pulls = new ArrayDeque<>();
+    private VolumeWriters writers = VolumeWriters.NONE;
 
     @BeforeEach
     void oneNode() {
-        cluster.images =
-                (node, _) -> {
+        ImagePreparer images =
+                (node, _, _) -> {
                     pulls.add(new Pull(node, new CompletableFuture<>()));
                     return pulls.getLast().result();
                 };
+        cluster.images =
+                new WriterCheck(
+                        images,
+                        cluster.store,
+                        nodes ->
+                                Map.of(
+                                        nodes.iterator().next(),
+                                        NodeVolumes.NONE.withWriters(writers)),
+                        Runnable::run);
         join();
         cluster.lead();
     }
@@ -169,6 +183,49 @@ class PrefetchTest {
         assertThat(status(web).state()).isEqualTo(end);
         assertThat(status(web).message()).endsWith("node1: denied");
         assertThat(pulls).isEmpty();
+    }
+
+    private ServiceId createDatabase(FailureAction action) {
+        ServiceId db =
+                create(
+                        Specs.withUpdate(
+                                Specs.mounting("db", Map.of(), List.of("data")),
+                                Specs.update(1, UpdateOrder.STOP_FIRST, action)));
+        cluster.propose(new Action.ClaimVolume("data", cluster.alive.iterator().next()));
+        return db;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAUSE, PAUSED", "CONTINUE, PAUSED", "ROLLBACK, ROLLBACK_COMPLETED"})
+    void aForeignWriterThatAppearsDuringThePullStopsNothing(FailureAction action, State end) {
+        ServiceId db = createDatabase(action);
+        List<Task> old = cluster.running(db);
+        update(db);
+        writers =
+                new VolumeWriters(
+                        List.of(new VolumeWriter("data", "shell", false, "", "")), List.of());
+        finishPull(new Result.Ready());
+        assertThat(cluster.tasks(db)).hasSize(1).isEqualTo(old);
+        assertThat(status(db).state()).isEqualTo(end);
+        assertThat(status(db).findObstacle())
+                .contains("container shell on node1 is writing to volume data");
+
+        writers = VolumeWriters.NONE;
+        update(db);
+        assertUpdatedOn(db, finishPull(new Result.Ready()));
+    }
+
+    @Test
+    void writersThatTheNodeToleratesDoNotPauseTheUpdate() {
+        ServiceId db = createDatabase(FailureAction.PAUSE);
+        var own = new VolumeWriter("data", "db.1.a", true, "db", "");
+        var earlier = new VolumeWriter("data", "backup", false, "", "");
+        var removed = new VolumeWriter("data", "old_db.1.b", true, "old_db", "old");
+        var elsewhere = new VolumeWriter("logs", "shell", false, "", "");
+        writers =
+                new VolumeWriters(List.of(own, earlier, removed, elsewhere), List.of(own, earlier));
+        update(db);
+        assertUpdatedOn(db, finishPull(new Result.Ready()));
     }
 
     @Test

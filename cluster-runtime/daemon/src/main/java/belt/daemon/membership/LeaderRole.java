@@ -21,6 +21,7 @@ import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
 import belt.control.scale.UsageSurveys;
 import belt.control.slot.TaskMoves;
+import belt.control.update.WriterCheck;
 import belt.core.BeltException;
 import belt.model.NodeId;
 import belt.model.ServiceId;
@@ -56,7 +57,9 @@ public final class LeaderRole implements AutoCloseable {
             InstantSource clock) {
         this.membership = membership;
         this.images = new ImageTracker(store, clock);
-        this.loops = new ControlLoops(store, proposer, clock, images);
+        this.volumes = new VolumeSurveys(store);
+        var preparer = new WriterCheck(images, store, volumes::ask, Thread::startVirtualThread);
+        this.loops = new ControlLoops(store, proposer, clock, preparer);
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
@@ -66,7 +69,6 @@ public final class LeaderRole implements AutoCloseable {
         this.https = new Https(store, proposer, clock);
         this.notifier = new Notifier(store, proposer, HttpWebhookSender.DEFAULT);
         this.health = new HealthMonitor(store, membership::members, notifier, clock);
-        this.volumes = new VolumeSurveys(store);
     }
 
     public void start() {

@@ -141,7 +141,7 @@ public final class Convergence {
                                         ServiceProblem.DOES_NOT_RUN,
                                         "the update of " + now.name() + " was rolled back");
                         now.updateStatus()
-                                .flatMap(UpdateStatus::findPullFailure)
+                                .flatMap(UpdateStatus::findObstacle)
                                 .or(() -> Stalled.lastFailure(poll.client(), now))
                                 .ifPresent(problem::withDetail);
                         throw problem.withRemedy("belt why " + now.name());
@@ -411,6 +411,11 @@ public final class Convergence {
                 throw problem.withDetail(
                                 "the old tasks keep running; correct the image or the login, and deploy again")
                         .withRemedy("belt help images");
+            }
+            if (service.updateStatus().flatMap(UpdateStatus::findVolumeConflict).isPresent()) {
+                throw problem.withDetail(
+                                "the old tasks keep running; stop that container, and deploy again")
+                        .withRemedy("belt help " + ServiceProblem.FOREIGN_WRITER.id());
             }
             Stalled.lastFailure(client, service).ifPresent(problem::withDetail);
             throw problem.withRemedy("belt service ps " + service.name());

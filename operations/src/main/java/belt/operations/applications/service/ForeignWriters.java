@@ -159,7 +159,7 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
                 || manager.services()
                         .find(writer.service())
                         .map(live -> new ServiceVolumes(live.spec()))
-                        .filter(live -> live.maxTasks() > 0 && !live.allowsOverlap(writer.source()))
+                        .filter(live -> live.excludesOthersFrom(writer.source()))
                         .isPresent();
     }
 

@@ -146,7 +146,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                                 spec.withNetworkNames(networks),
                                 Ownership.WHOLE)
                         .lines();
-        if (differences.isEmpty() && before.isPausedByPull()) {
+        if (differences.isEmpty() && before.isPausedByObstacle()) {
             differences = List.of(StackStep.UpdateService.RESUME);
         }
         return differences.isEmpty()

@@ -211,7 +211,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record UpdateService(String id, ServiceSpec spec, List<String> differences)
             implements StackStep {
         /// The plan line for an unchanged spec, which resumes a paused update when it is sent again.
-        public static final String RESUME = "resume the update, which could not get its image";
+        public static final String RESUME = "resume the paused update";
 
         @Override
         public PlannedChange planned() {
