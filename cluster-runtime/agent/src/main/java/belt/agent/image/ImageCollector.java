@@ -30,7 +30,7 @@ final class ImageCollector {
     static final double LOW = 0.80;
 
     /// Below this share, the caches of recent builds are kept.
-    private static final double CRITICAL = 0.95;
+    static final double CRITICAL = 0.95;
 
     private static final Duration RECENT = Duration.ofHours(1);
 
@@ -180,11 +180,16 @@ final class ImageCollector {
     }
 
     static double fullness(Path path) throws IOException {
+        return fullness(path, 0);
+    }
+
+    /// @param added bytes that count as used although they are not written yet
+    static double fullness(Path path, double added) throws IOException {
         if (!Files.exists(path)) {
             return 0;
         }
         FileStore disk = Files.getFileStore(path);
         double used = (double) (disk.getTotalSpace() - disk.getUnallocatedSpace());
-        return used / Math.max(1, used + (double) disk.getUsableSpace());
+        return (used + added) / Math.max(1, used + (double) disk.getUsableSpace());
     }
 }

@@ -34,6 +34,14 @@ final class ImageFetcher {
     /// How long a node waits for other nodes before it pulls a registry image itself.
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
+    /// Can refuse a registry image before any of its layers is downloaded.
+    @FunctionalInterface
+    interface ManifestCheck {
+        ManifestCheck NONE = _ -> {};
+
+        void require(String manifest) throws IOException;
+    }
+
     /// Connects to the node that the leader has named.
     @FunctionalInterface
     interface Dialer {
@@ -140,15 +148,20 @@ final class ImageFetcher {
         try {
             return work.run();
         } finally {
-            fetching.remove(digest);
-            changed.run();
+            withdraw(digest);
         }
+    }
+
+    /// Tells the leader that this node is no longer fetching a copy, which frees its source for other nodes.
+    void withdraw(String digest) {
+        fetching.remove(digest);
+        changed.run();
     }
 
     /// Stores a copy of a registry image if another node has one, or is about to. Within {@link ImageStore#using} and {@link #announcing}.
     ///
     /// @return whether this node is to pull the image and store it for the others
-    boolean fetchCopy(String pinned) throws IOException, InterruptedException {
+    boolean fetchCopy(String pinned, ManifestCheck check) throws IOException, InterruptedException {
         var failed = new ArrayList<NodeId>();
         long begun = System.nanoTime();
         Deadline deadline = Deadline.in(MAX_WAIT);
@@ -168,10 +181,9 @@ final class ImageFetcher {
             NodeId node = source.node();
             if (node != null) {
                 try (BlobSource connected = dialer.dial(source)) {
-                    fetchFrom(
-                            connected,
-                            fetchManifests(connected, pinned, source.manifest()),
-                            List.of(pinned, source.manifest()));
+                    String config = fetchManifests(connected, pinned, source.manifest());
+                    check.require(source.manifest());
+                    fetchFrom(connected, config, List.of(pinned, source.manifest()));
                 } catch (BlobSource.Failed
                         | BeltException.Unreachable
                         | BeltException.MissingCredentials e) {

@@ -5,7 +5,6 @@ import belt.core.BeltException;
 import belt.engine.DockerEngine;
 import belt.model.image.RegistryImage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -19,9 +18,6 @@ import org.slf4j.LoggerFactory;
 final class RegistryCopies {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryCopies.class);
 
-    /// The share of the disk from which on no copy is stored for other nodes.
-    private static final double FULL = 0.90;
-
     /// Pulls the image into the engine.
     @FunctionalInterface
     interface Pull {
@@ -31,7 +27,7 @@ final class RegistryCopies {
     private final DockerEngine engine;
     private final ImageStore store;
     private final ImageFetcher fetcher;
-    private final Path folder;
+    private final CopyRoom room;
     private final KeyedLocks digests = new KeyedLocks();
 
     /// @param folder the store's
@@ -39,7 +35,7 @@ final class RegistryCopies {
         this.engine = engine;
         this.store = store;
         this.fetcher = fetcher;
-        this.folder = folder;
+        this.room = new CopyRoom(folder, store.blobs());
     }
 
     /// Returns as soon as the engine has the image, under its reference or {@link RegistryImage#copyName}. Storing it for other nodes
@@ -86,26 +82,59 @@ final class RegistryCopies {
         }
         boolean share = false;
         try {
-            share = fetcher.fetchCopy(image.digest());
-            Optional<ImageStore.Stored> copy = store.findCopy(image.digest());
-            if (copy.isPresent()) {
-                new ImageLoader(engine, store, fetcher)
-                        .load(
-                                copy.get().digest(),
-                                image.copyName(),
-                                () -> {
-                                    fetcher.fetchCopy(image.digest());
-                                    return store.findCopy(image.digest())
-                                            .orElseThrow(() ->
-                                                    new IOException("no node has an intact copy"));
-                                });
+            share = fetcher.fetchCopy(image.digest(), room);
+            if (loadCopy(image)) {
                 return false;
             }
+        } catch (CopyRoom.Lacking e) {
+            LOG.info("image {} is pulled from its registry: {}", image.reference(), e.getMessage());
+            fetcher.withdraw(image.digest());
+            pullOrLoad(image, pull);
+            return false;
         } catch (IOException | BeltException e) {
             LOG.warn("cannot get image {} from other nodes: {}", image.reference(), e.getMessage());
         }
         pull.run();
         return share;
+    }
+
+    /// A pull needs less space than a copy, so the copy is the last resort on a nearly full disk.
+    private void pullOrLoad(RegistryImage image, Pull pull) throws InterruptedException {
+        try {
+            pull.run();
+        } catch (BeltException refusal) {
+            try {
+                fetcher.fetchCopy(image.digest(), ImageFetcher.ManifestCheck.NONE);
+                if (loadCopy(image)) {
+                    return;
+                }
+            } catch (IOException | BeltException e) {
+                LOG.warn(
+                        "cannot get image {} from other nodes: {}",
+                        image.reference(),
+                        e.getMessage());
+            }
+            throw refusal;
+        }
+    }
+
+    /// @return false if the store has no copy
+    private boolean loadCopy(RegistryImage image) throws IOException, InterruptedException {
+        Optional<ImageStore.Stored> copy = store.findCopy(image.digest());
+        if (copy.isEmpty()) {
+            return false;
+        }
+        new ImageLoader(engine, store, fetcher)
+                .load(
+                        copy.get().digest(),
+                        image.copyName(),
+                        () -> {
+                            fetcher.fetchCopy(image.digest(), ImageFetcher.ManifestCheck.NONE);
+                            return store.findCopy(image.digest())
+                                    .orElseThrow(
+                                            () -> new IOException("no node has an intact copy"));
+                        });
+        return true;
     }
 
     /// Stores a copy from the engine, another node or the registry, whichever has it first in this order.
@@ -116,10 +145,10 @@ final class RegistryCopies {
                     if (store.findCopy(image.digest()).isPresent()) {
                         return true;
                     }
-                    requireRoom();
+                    room.requireSpare();
                     if (engine.findImage(image.reference()).isEmpty()
                             || findManifests(image).isEmpty()) {
-                        fetcher.fetchCopy(image.digest());
+                        fetcher.fetchCopy(image.digest(), room);
                         if (store.findCopy(image.digest()).isPresent()) {
                             return true;
                         }
@@ -136,14 +165,6 @@ final class RegistryCopies {
                 image.digest(), () -> store.using(() -> fetcher.announcing(image.digest(), work)));
     }
 
-    private void requireRoom() throws IOException {
-        double used = ImageCollector.fullness(Files.createDirectories(folder));
-        if (used >= FULL) {
-            throw new IOException(
-                    "the disk of " + folder + " is " + Math.round(100 * used) + "% full");
-        }
-    }
-
     private Optional<ContainerdLayers> findManifests(RegistryImage image)
             throws IOException, InterruptedException {
         return ContainerdLayers.find(engine.images().folder(), image.digest());
@@ -151,7 +172,7 @@ final class RegistryCopies {
 
     /// Copies a pulled image from the engine to the store.
     private void export(RegistryImage image) throws IOException, InterruptedException {
-        requireRoom();
+        room.requireSpare();
         Blobs blobs = store.blobs();
         String id = engine.findImage(image.reference()).orElse("");
         ContainerdLayers content =
@@ -167,6 +188,7 @@ final class RegistryCopies {
             }
             content.copyDocument(manifest, blobs);
             String config = manifests.requireConfig(image.digest(), manifest);
+            room.require(manifest);
             if (config.equals(id)) {
                 exportClassic(id);
             } else if (content.has(config)) {

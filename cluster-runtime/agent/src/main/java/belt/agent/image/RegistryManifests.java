@@ -45,6 +45,19 @@ record RegistryManifests(Blobs blobs, String architecture) {
                 .orElseThrow(() -> new IOException(manifest + " is not an image manifest"));
     }
 
+    /// The compressed size of an image's layers, in bytes.
+    long size(String manifest) throws IOException {
+        return read(manifest).get("layers") instanceof List<?> layers
+                ? layers.stream()
+                        .mapToLong(each ->
+                                each instanceof Map<?, ?> layer
+                                                && layer.get("size") instanceof Number size
+                                        ? size.longValue()
+                                        : 0)
+                        .sum()
+                : 0;
+    }
+
     private Map<?, ?> read(String digest) throws IOException {
         return ImageConfig.json(blobs.document(digest)) instanceof Map<?, ?> document
                 ? document
