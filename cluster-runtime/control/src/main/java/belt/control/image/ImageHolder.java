@@ -10,6 +10,7 @@ import belt.model.Role;
 import belt.model.image.ClusterImage;
 import belt.store.View;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,10 @@ final class ImageHolder {
             new ImageMessage.ImageReport("", 0, List.of(), List.of(), Map.of());
 
     /// Who waits for the result of each order, by its number.
-    private final Map<Long, Consumer<ImagePreparer.Result>> orders = new HashMap<>();
+    private final Map<Long, List<Consumer<ImagePreparer.Result>>> orders = new HashMap<>();
+
+    /// The number of each unanswered order, by the same order with number 0.
+    private final Map<ImageMessage.Order, Long> numbers = new HashMap<>();
 
     ImageHolder(NodeLink link) {
         this.link = link;
@@ -61,18 +65,26 @@ final class ImageHolder {
         sent.keySet().removeIf(digest -> !held.containsKey(digest) && !hasCopy(digest));
     }
 
-    /// Numbers are random, because the answer to a former leader's order may arrive on this session.
+    /// Numbers are random, because the answer to a former leader's order may arrive on this session. Equal orders share one answer, so that
+    /// the slots of a parallel update cause one pull on the node.
     void order(LongFunction<ImageMessage.Order> order, Consumer<ImagePreparer.Result> then) {
         long number = ThreadLocalRandom.current().nextLong();
-        orders.put(number, then);
+        Long pending = numbers.putIfAbsent(order.apply(0), number);
+        if (pending != null) {
+            orders.computeIfAbsent(pending, _ -> new ArrayList<>()).add(then);
+            return;
+        }
+        orders.put(number, new ArrayList<>(List.of(then)));
         link.send(order.apply(number));
     }
 
     void answered(ImageMessage.OrderResult result) {
-        Consumer<ImagePreparer.Result> waiting = orders.remove(result.number());
-        if (waiting == null) {
+        List<Consumer<ImagePreparer.Result>> all = orders.remove(result.number());
+        if (all == null) {
             return;
         }
+        numbers.values().remove(result.number());
+        Consumer<ImagePreparer.Result> waiting = answer -> all.forEach(each -> each.accept(answer));
         String error = result.error();
         if (result.temporary()) {
             waiting.accept(new ImagePreparer.Result.Unanswered());
@@ -86,8 +98,11 @@ final class ImageHolder {
     }
 
     void abandonOrders() {
-        orders.values().forEach(each -> each.accept(new ImagePreparer.Result.Unanswered()));
+        orders.values().stream()
+                .flatMap(List::stream)
+                .forEach(each -> each.accept(new ImagePreparer.Result.Unanswered()));
         orders.clear();
+        numbers.clear();
     }
 
     /// Whether it can send the registry image with this digest.

@@ -193,6 +193,22 @@ class ImageRoutingTest {
     }
 
     @Test
+    void slotsOnOneNodeShareAnOrderUntilItIsAnswered() {
+        Member node = worker();
+        var results = new ArrayList<ImagePreparer.Result>();
+        routing.prepare(node.id, Specs.replicated("web", 2), results::add);
+        routing.prepare(node.id, Specs.replicated("web", 2), results::add);
+        assertThat(node.got).hasSize(1);
+
+        var order = (ImageMessage.Order) node.got.removeLast();
+        node.tell(new ImageMessage.OrderResult(order.number(), "denied", false));
+        assertThat(results).hasSize(2).containsOnly(new ImagePreparer.Result.Failed("denied"));
+
+        routing.prepare(node.id, Specs.replicated("web", 2), results::add);
+        assertThat(node.got).hasSize(1);
+    }
+
+    @Test
     void anOrderEndsWithItsSession() {
         Member node = worker();
         var results = new ArrayList<ImagePreparer.Result>();
