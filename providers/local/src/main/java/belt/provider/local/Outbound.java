@@ -8,6 +8,7 @@ import belt.provider.local.relay.HostResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,16 @@ final class Outbound {
                             "whether machines can reach what this host reaches: true or false")
                     .env("BELT_LOCAL_OUTBOUND");
 
+    /// Short, because a machine that is about to boot waits for it.
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(1);
+
     private final LocalHost host;
     private final Map<String, String> environment;
 
     /// Empty if the option is not set: a new machine is then connected, and an existing one keeps its setting.
     private final Optional<Boolean> requested;
+
+    private boolean triedDownload;
 
     Outbound(LocalHost host, ProviderOptions options, Map<String, String> environment) {
         this.host = host;
@@ -37,7 +43,11 @@ final class Outbound {
     /// What may not work for new machines.
     List<String> notes(BaseSource source) {
         var notes = new ArrayList<String>();
-        if (requested.orElse(true)) {
+        if (requested.isEmpty() && !isWanted()) {
+            notes.add(
+                    "the machines have no outbound access, because this host has no /dev/net/tun");
+        }
+        if (isWanted()) {
             if (source.unpacked().stream()
                     .anyMatch(each ->
                             each.names().contains(BasePackages.UPLINK) && !each.isThere())) {
@@ -61,6 +71,10 @@ final class Outbound {
                 Files.writeString(disk.offlineMarker(), "");
             } else if (requested.isPresent()) {
                 Files.deleteIfExists(disk.offlineMarker());
+            }
+            if (isWanted(disk)
+                    && !Uplink.isInstalled(host.root(), host.bases().root(record.base()))) {
+                downloadOnce();
             }
             boolean connected = connect(record, disk, fabric);
             Tree.remove(disk.fromHost());
@@ -88,15 +102,40 @@ final class Outbound {
     boolean connect(MachineRecord record, MachineDisk disk, Fabric fabric)
             throws InterruptedException {
         Path base = host.bases().root(record.base());
-        if (!requested.orElse(true)
-                || Files.exists(disk.offlineMarker())
-                || !Uplink.isInstalled(host.root(), base)) {
+        boolean installed = Uplink.isInstalled(host.root(), base);
+        if (!isWanted(disk) || !(installed || slirp().isThere())) {
             return false;
         }
         try (var _ = host.shared().lock()) {
-            host.uplink(fabric).connect(record.address(), HostProxy.of(environment), base);
+            Uplink uplink = host.uplink(fabric);
+            uplink.connect(
+                    record.address(),
+                    HostProxy.of(environment),
+                    installed ? base : uplink.unpack(slirp()));
         }
         return true;
+    }
+
+    /// Unless outbound access was requested, machines also boot on a host that cannot provide it, such as many containers.
+    private boolean isWanted() {
+        return requested.orElseGet(() -> Files.exists(host.root().resolve("dev/net/tun")));
+    }
+
+    private boolean isWanted(MachineDisk disk) {
+        return isWanted() && !Files.exists(disk.offlineMarker());
+    }
+
+    /// For machines that were created offline or by an earlier release, whose base lacks the program.
+    private PrivatePackages slirp() {
+        return new PrivatePackages(
+                new HostSystem(host.root()), List.of(BasePackages.UPLINK), false);
+    }
+
+    private synchronized void downloadOnce() throws InterruptedException {
+        if (!triedDownload) {
+            triedDownload = true;
+            slirp().download(DOWNLOAD_TIMEOUT);
+        }
     }
 
     private String resolver(Fabric fabric) {

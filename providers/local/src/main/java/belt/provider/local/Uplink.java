@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,6 +73,24 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
         } catch (IOException e) {
             throw failure(e.toString());
         }
+    }
+
+    /// Combines downloaded packages into a root directory that {@link #connect} can use instead of a base.
+    Path unpack(PrivatePackages packages) throws InterruptedException {
+        Path root = folder.resolve("programs");
+        if (!Files.isDirectory(root)) {
+            Path unfinished = folder.resolve("programs.new");
+            Tree.remove(unfinished);
+            try {
+                Files.createDirectories(unfinished.resolve("usr/lib"));
+                Files.createSymbolicLink(unfinished.resolve("lib"), Path.of("usr/lib"));
+                packages.copyTo(unfinished, Set.of());
+                Files.move(unfinished, root);
+            } catch (IOException e) {
+                throw failure(e.toString());
+            }
+        }
+        return root;
     }
 
     /// Deletes the proxy settings of a removed machine.
