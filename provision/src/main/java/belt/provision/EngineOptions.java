@@ -19,6 +19,19 @@ import org.jspecify.annotations.Nullable;
 public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean declared) {
     public static final EngineOptions NONE = new EngineOptions(Map.of(), Proxy.NONE);
 
+    /// The engine does not reconfigure its default bridge if it starts while containers are running.
+    private static final List<String> BRIDGE_SETTINGS =
+            List.of(
+                    "bip",
+                    "bridge",
+                    "fixed-cidr",
+                    "fixed-cidr-v6",
+                    "icc",
+                    "ip",
+                    "ip-masq",
+                    "ipv6",
+                    "mtu");
+
     public EngineOptions {
         settings = new LinkedHashMap<>(settings);
     }
@@ -64,6 +77,18 @@ public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean d
                                 .filter(line -> !before.contains(line))
                                 .map(line -> "+ " + line))
                 .toList();
+    }
+
+    /// What a restart from earlier options to these means for running containers.
+    public String effectAfter(EngineOptions earlier) {
+        if (Boolean.FALSE.equals(settings.get("live-restore"))) {
+            return "fails if containers are running, because live-restore is off";
+        }
+        return BRIDGE_SETTINGS.stream()
+                        .allMatch(
+                                key -> Objects.equals(settings.get(key), earlier.settings.get(key)))
+                ? "containers keep running"
+                : "containers keep running; if there are any, the default bridge changes at the next reboot";
     }
 
     private List<String> lines() {

@@ -38,6 +38,17 @@ record EngineSettings(
                     "labels",
                     "label");
 
+    /// The settings that decide where the engine looks for its images, containers and volumes.
+    private static final List<String> STORAGE =
+            List.of(
+                    "storage-driver",
+                    "data-root",
+                    "graph",
+                    "userns-remap",
+                    "containerd",
+                    "containerd-namespace",
+                    "features.containerd-snapshotter");
+
     static EngineSettings of(HostFacts facts, NodeSpec spec) {
         Optional<String> existing = facts.content(NodePaths.ENGINE_CONFIG);
         Map<String, @Nullable Object> before = parse(spec.name(), existing.orElse("{}"));
@@ -46,6 +57,7 @@ record EngineSettings(
                 options.declared() ? withoutReplaced(before, lastDeclared(facts), options) : before;
         Map<String, @Nullable Object> after = merged(withOptions(kept, facts, spec), spec.labels());
         if (options.declared()
+                && !facts.engine().traits().contains(HostFacts.EngineTrait.UNUSED)
                 && (facts.engine().running()
                         || facts.engine().installed() && existing.isPresent())) {
             requireSameStorage(spec.name(), before, after);
@@ -111,8 +123,8 @@ record EngineSettings(
             String node,
             Map<String, @Nullable Object> before,
             Map<String, @Nullable Object> after) {
-        for (String key : List.of("storage-driver", "data-root", "userns-remap")) {
-            if (!Objects.equals(before.get(key), after.get(key))) {
+        for (String key : STORAGE) {
+            if (!Objects.equals(valueAt(before, key), valueAt(after, key))) {
                 throw new BeltException.Conflict(
                                 ProvisionProblem.ENGINE_OPTION,
                                 node
@@ -126,6 +138,14 @@ record EngineSettings(
                         .withRemedy("belt ssh " + node);
             }
         }
+    }
+
+    private static @Nullable Object valueAt(Map<String, @Nullable Object> settings, String path) {
+        Object value = settings;
+        for (String key : path.split("\\.", -1)) {
+            value = value instanceof Map<?, ?> members ? members.get(key) : null;
+        }
+        return value;
     }
 
     /// The whole file for a machine without one: key → value as JSON text.

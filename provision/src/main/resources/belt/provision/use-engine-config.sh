@@ -63,7 +63,9 @@ restart() {
 containers_survive() {
     for _ in $(seq 50); do # it reloads in the background
         case $(ask info -f '{{.LiveRestoreEnabled}} {{.ContainersRunning}}' | tail -n 1) in
-            true* | *' 0') return 0 ;;
+            *' 0') return 0 ;;
+            # the answer may be from before the reload that turns live-restore off
+            true*) grep -q '"live-restore": false' $next || return 0 ;;
         esac
         sleep 0.2
     done
@@ -91,6 +93,7 @@ if [ -n "$pid" ]; then
     if ! containers_survive; then
         echo 'the new settings need a restart of the engine, which without live-restore would end its containers'
         put_back
+        kill -HUP "$pid" # it has already loaded some of the new settings
         finish 1
     fi
 fi

@@ -225,4 +225,33 @@ class UnusualServersTest {
         facts.file(NodePaths.ENGINE_CONFIG, written(NodePaths.ENGINE_CONFIG_NEXT), 0644);
         assertThat(steps()).noneMatch(step -> step.startsWith("restart the engine"));
     }
+
+    @Test
+    void onlyAnUnusedEngineChangesItsImageStore() {
+        facts.engine(true, false, true);
+        declare("{}", "{\"features\":{\"cdi\":true}}");
+        assertThat(written(NodePaths.ENGINE_CONFIG_NEXT)).contains("cdi");
+
+        String store = "{\"features\":{\"containerd-snapshotter\":true}}";
+        declare("{}", store);
+        isRefusedWith(ProvisionProblem.ENGINE_OPTION);
+        facts.file(NodePaths.ENGINE_CONFIG, store, 0644);
+        declare(store, "{}");
+        isRefusedWith(ProvisionProblem.ENGINE_OPTION);
+
+        facts.unusualEngine(Set.of(), EngineTrait.UNUSED);
+        declare(store, "{\"storage-driver\":\"overlay2\"}");
+        assertThat(written(NodePaths.ENGINE_CONFIG_NEXT))
+                .contains("overlay2")
+                .doesNotContain("snapshotter");
+    }
+
+    @Test
+    void describesWhatARestartMeansForContainers() {
+        declare("{}", "{\"live-restore\":false}");
+        assertThat(options.effectAfter(EngineOptions.NONE)).startsWith("fails if containers");
+        declare("{}", "{\"mtu\":1400}");
+        assertThat(options.effectAfter(EngineOptions.NONE)).endsWith("at the next reboot");
+        assertThat(options.effectAfter(options)).isEqualTo("containers keep running");
+    }
 }

@@ -141,11 +141,13 @@ public sealed interface UpStep extends Step<UpTarget> {
     record ConfigureEngines(List<String> names, String before, String after) implements UpStep {
         @Override
         public PlannedChange planned() {
+            EngineOptions earlier = EngineOptions.parse(before);
+            EngineOptions wanted = EngineOptions.parse(after);
             return PlannedChange.update(
                             "engine",
                             String.join(", ", names),
-                            "restart with new options; containers keep running")
-                    .with(EngineOptions.parse(after).changesFrom(EngineOptions.parse(before)));
+                            "restart with new options; " + wanted.effectAfter(earlier))
+                    .with(wanted.changesFrom(earlier));
         }
 
         @Override

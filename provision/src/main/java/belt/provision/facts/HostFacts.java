@@ -194,6 +194,8 @@ public record HostFacts(
         NO_BUILDX,
         /// Its package is Docker's own. Reported only together with {@link #NO_BUILDX}.
         DOCKER_CE,
+        /// It has no containers, no volumes and only belt's images, and the machine has not joined a cluster.
+        UNUSED,
         /// It reads another file than `/etc/docker/daemon.json`.
         OTHER_CONFIG
     }

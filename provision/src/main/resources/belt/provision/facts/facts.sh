@@ -69,6 +69,10 @@ if [ "$run" = yes ]; then
         f='{{.Id}} {{index .Config.Labels "belt.content"}}'
         x=$(docker -H unix://$engine image inspect -f "$f" "$i" 2>/dev/null) && say image "$i $x"
     done
+    [ -S $engine ] || engine=/run/docker.sock
+    ids() { timeout 10 docker -H unix://$engine "$@" -q 2>/dev/null; }
+    [ ! -e /var/lib/belt/certificates/swarm-node.pem ] && x=$(ids ps -a && ids volume ls && ids images) &&
+        [ "$x" = "$(ids images -f label=belt.content)" ] && say engine-trait UNUSED
 fi
 say engine-supervised "$([ -x $s ] && [ "$run" = yes ] && yes $s status dockerd || echo no)"
 beltd=no
