@@ -6,6 +6,7 @@ import belt.core.Bytes;
 import belt.core.CoreProblem;
 import belt.core.Sha256;
 import belt.operations.access.ssh.AdminKeys;
+import belt.operations.workspace.cluster.ClusterImage;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.RetiredKeys;
@@ -77,7 +78,7 @@ final class Entries {
     private static final Set<String> OPEN_FILES =
             Set.of(MACHINES, ClusterSites.MARK, TranslatedServers.FILE, "became-nodes");
     private static final Set<String> ADMIN_FILES =
-            Set.of(JOURNAL, CONFIG, LOCAL, "firewall.json", "shared");
+            Set.of(JOURNAL, CONFIG, LOCAL, ClusterImage.MARK, "firewall.json", "shared");
     private static final Pattern OPTIONS = Pattern.compile("provider-[\\w-]+\\.yml");
     private static final Pattern BELOW =
             Pattern.compile("(" + String.join("|", FOLDERS) + ")(/\\w[\\w.@+-]*){1,2}");
@@ -125,9 +126,9 @@ final class Entries {
     /// The part that an entry travels in. The journal only grows, so each of its pieces is a part that is written until it is full.
     static String partOf(String key) {
         String kind = classOf(key).orElseThrow();
-        if (fileOf(key).equals(RANGES)) {
+        if (fileOf(key).equals(RANGES) || key.equals(ClusterImage.MARK)) {
             // Older versions drop unknown entries from the parts that they rewrite.
-            return kind + "-" + digest(RANGES);
+            return kind + "-" + digest(fileOf(key));
         }
         return CLUSTER_KEYS.contains(key) || fileOf(key).equals(JOURNAL)
                 ? kind + "-" + digest(key)

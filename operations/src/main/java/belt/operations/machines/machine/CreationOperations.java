@@ -20,6 +20,7 @@ import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.SiteRules;
+import belt.operations.workspace.cluster.ClusterImage;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
@@ -157,6 +158,7 @@ public final class CreationOperations {
         var known = new LinkedHashMap<String, Outcome<Machine>>();
         if (plan.count() > 0 && plan.existing().isEmpty()) {
             ClusterSites.begin(cluster);
+            ClusterImage.begin(cluster);
         }
         if (!plan.existing().isEmpty()) {
             takeUp(provider, plan.existing())

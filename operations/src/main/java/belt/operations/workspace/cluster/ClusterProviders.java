@@ -13,7 +13,6 @@ import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.Capability;
 import belt.provider.Credentials;
-import belt.provider.DefaultImage;
 import belt.provider.MachineProvider;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderOption;
@@ -88,7 +87,7 @@ public final class ClusterProviders {
         }
         var signed = new LinkedHashMap<>(labels);
         signed.putIfAbsent(MachineLabels.CREATOR, CreatorLabel.of(environment));
-        signed.putAll(DefaultImage.labels(type(provider).name(), cluster.inventory().machines()));
+        signed.putAll(ClusterImage.labels(cluster, type(provider).name()));
         return ClusterSites.of(cluster).marked(signed);
     }
 

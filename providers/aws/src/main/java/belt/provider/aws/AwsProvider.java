@@ -162,7 +162,7 @@ final class AwsProvider implements MachineProvider {
     public CreatePlan plan(CreateRequest request) throws InterruptedException {
         List<Machine> machines = list(Selection.cluster());
         Set<String> existing = machines.stream().map(Machine::name).collect(Collectors.toSet());
-        return planner.plan(request, existing, DefaultImage.staysUbuntu(machines));
+        return planner.plan(request, existing, DefaultImage.staysUbuntu(request, machines));
     }
 
     @Override

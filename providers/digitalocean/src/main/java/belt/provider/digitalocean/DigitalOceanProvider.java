@@ -131,7 +131,7 @@ final class DigitalOceanProvider extends CloudProvider {
     public CreatePlan plan(CreateRequest request) throws InterruptedException {
         List<Machine> machines = list(Selection.cluster());
         Set<String> there = machines.stream().map(Machine::name).collect(Collectors.toSet());
-        return planner.plan(request, there, DefaultImage.staysUbuntu(machines));
+        return planner.plan(request, there, DefaultImage.staysUbuntu(request, machines));
     }
 
     @Override

@@ -103,9 +103,24 @@ class DigitalOceanSupplyTest {
         create(
                 OceanBed.SPEC
                         .withImage("ubuntu-24-04-x64")
-                        .withLabels(DefaultImage.labels("digitalocean", List.of())));
+                        .withLabels(DefaultImage.labels("digitalocean", false, List.of())));
         assertThat(bed.provider.list(Selection.cluster())).hasSize(1);
         assertThat(resolve("", "").image()).isEqualTo("debian-13-x64");
+    }
+
+    @Test
+    void aClusterKeepsItsDefaultWithoutAMachineThatHasIt() throws InterruptedException {
+        create(OceanBed.SPEC.withImage("debian-13-x64"));
+        for (boolean isNew : List.of(true, false)) {
+            var labels =
+                    DefaultImage.labels(
+                            "digitalocean", isNew, bed.provider.list(Selection.cluster()));
+            var request =
+                    CreateRequest.of(
+                            List.of("next"), OceanBed.SPEC.withImage("").withLabels(labels));
+            assertThat(bed.provider.plan(request).batches().getFirst().spec().image())
+                    .isEqualTo(isNew ? "debian-13-x64" : "ubuntu-24-04-x64");
+        }
     }
 
     private void create(MachineSpec spec) throws InterruptedException {
