@@ -71,7 +71,9 @@ if [ "$run" = yes ]; then
     done
     [ -S $engine ] || engine=/run/docker.sock
     ids() { timeout 10 docker -H unix://$engine "$@" -q 2>/dev/null; }
-    [ ! -e /var/lib/belt/certificates/swarm-node.pem ] && x=$(ids ps -a && ids volume ls && ids images) &&
+    # The beltd of a former member still uses the data directory, where it has left a file.
+    [ ! -e /var/lib/belt/certificates/swarm-node.pem ] && [ ! -e "${data:-/var/lib/docker}/belt-shared-volumes" ] &&
+        x=$(ids ps -a && ids volume ls && ids images) &&
         [ "$x" = "$(ids images -f label=belt.content)" ] && say engine-trait UNUSED
 fi
 say engine-supervised "$([ -x $s ] && [ "$run" = yes ] && yes $s status dockerd || echo no)"
