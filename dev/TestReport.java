@@ -28,6 +28,7 @@ final class TestReport {
     private final Set<String> repeats = new TreeSet<>();
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
     private final Map<String, Boolean> passedByClass = new TreeMap<>();
+    private final Set<String> classes = new TreeSet<>();
     private int passed;
     private int skipped;
 
@@ -41,6 +42,7 @@ final class TestReport {
                 report.add(root.relativize(file), parser.parse(file.toFile()).getDocumentElement());
             }
         }
+        report.addSkippedClasses();
         Files.write(root.resolve("target/passed-tests.txt"), report.exclusions());
         if (report.passed + report.failed.size() + report.skipped == 0) {
             System.exit(4);
@@ -71,13 +73,14 @@ final class TestReport {
                 name.replaceFirst("\\$.*", ""),
                 Double.parseDouble(suite.getAttribute("time").replace(",", "")),
                 Math::max);
+        String outerClass = suite.getAttribute("name").replaceFirst("\\$.*", "");
+        classes.add(outerClass);
         NodeList tests = suite.getElementsByTagName("testcase");
         for (int i = 0; i < tests.getLength(); i++) {
             var test = (Element) tests.item(i);
             var skip = (Element) test.getElementsByTagName("skipped").item(0);
             int failures = test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength();
-            passedByClass.merge(
-                    suite.getAttribute("name").replaceFirst("\\$.*", ""), failures == 0 && skip == null, Boolean::logicalAnd);
+            passedByClass.merge(outerClass, failures == 0 && skip == null, Boolean::logicalAnd);
             if (failures > 0) {
                 failed.add(test.getAttribute("classname").replaceFirst(".*\\.", "") + "." + test.getAttribute("name"));
                 repeats.add(repeat(file, name.replaceFirst("\\$.*", "")));
@@ -86,6 +89,18 @@ final class TestReport {
                 skippedByReason.computeIfAbsent(reason(skip), _ -> new TreeSet<>()).add(name);
             } else {
                 passed++;
+            }
+        }
+    }
+
+    /// If an assumption fails in `@BeforeAll`, Surefire writes a report with neither tests nor a reason (SUREFIRE-2300).
+    private void addSkippedClasses() {
+        for (String name : classes) {
+            if (!passedByClass.containsKey(name)) {
+                skipped++;
+                skippedByReason
+                        .computeIfAbsent("the whole class needs root, a package or a kernel feature", _ -> new TreeSet<>())
+                        .add(name.replaceFirst(".*\\.", ""));
             }
         }
     }
