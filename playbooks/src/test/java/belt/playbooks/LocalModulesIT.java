@@ -181,6 +181,7 @@ class LocalModulesIT {
 
     @Test
     void archivesAreUnpackedWhereTheyDiffer() throws Exception {
+        Needs.program("curl", "curl");
         sh("mkdir a out; echo x >a/x; echo y >a/y; tar -czf a.tgz a");
         String task = "- unarchive: {src: a.tgz, dest: '{{ d }}/out'%s}\n";
         assertThat(play(task.formatted(""))).containsExactly("unarchive: CHANGED");

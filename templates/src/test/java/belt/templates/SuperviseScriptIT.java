@@ -62,7 +62,7 @@ class SuperviseScriptIT {
 
     @AfterEach
     void stop() throws Exception {
-        if (Files.exists(script)) {
+        if (Files.isRegularFile(script)) {
             supervise("stop");
         }
     }
