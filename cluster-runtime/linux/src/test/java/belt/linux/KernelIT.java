@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class KernelIT {
                         .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
                         .isEmpty(),
                 "namespaces and control groups need root: sudo ./mvnw verify");
+        Needs.program("ip", "iproute2");
     }
 
     @AfterEach

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The test bed's Internet has the obstacles on which other tests rely.
+@Tag("slow")
 class NetworkBedIT {
     private static final String ADDRESS = "https://downloads.test/address";
 

@@ -67,6 +67,8 @@ class NodeNetworksIT {
     @Test
     void aFailingNetworkDoesNotStopSubscriptionsOnOthers(@TempDir Path directory) throws Exception {
         Needs.root();
+        Needs.program("ip", "iproute2");
+        Needs.program("nft", "nftables");
         Command.of("ip", "netns", "add", NODE).output();
         var keys = new TunnelKeys(directory.resolve("keys"), Clock.systemUTC());
         try (var forwarder = new IngressForwarder(timer);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.Deadline;
+import belt.core.testkit.Needs;
 import belt.model.FileKind;
 import belt.model.health.BackendChecks;
 import belt.model.health.NodeWarning;
@@ -78,6 +79,7 @@ class ProxyConfigTest {
     }
 
     private void start(ProxySettings settings) throws Exception {
+        Needs.program("curl", "curl");
         assumeTrue(
                 Files.isExecutable(Path.of(HAPROXY))
                         && "root".equals(System.getProperty("user.name")),

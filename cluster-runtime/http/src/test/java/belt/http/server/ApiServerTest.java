@@ -159,7 +159,7 @@ class ApiServerTest {
     void aBodyThatTricklesIsRefused() throws Exception {
         try (ApiServer _ =
                         ApiServer.start(
-                                List.of(new Listener.Unix(folder.resolve("s"), "root")),
+                                List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                                 "Docker/0.1.0",
                                 Duration.ofMillis(100),
                                 ECHO);
@@ -185,7 +185,7 @@ class ApiServerTest {
 
     private ApiServer patient(ApiHandler handler) {
         return ApiServer.start(
-                List.of(new Listener.Unix(folder.resolve("s"), "root")),
+                List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                 "Docker/0.1.0",
                 Duration.ofMinutes(10),
                 handler);

@@ -2,6 +2,7 @@ package belt.overlay.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.testkit.Needs;
 import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
@@ -38,6 +39,7 @@ class HandshakesIT {
                         .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
                         .isEmpty(),
                 "network namespaces need root: sudo ./mvnw verify");
+        Needs.program("ip", "iproute2");
         Command.of("ip", "netns", "add", NAME).output();
         Command.of("ip", "-n", NAME, "link", "set", "dev", "lo", "up").output();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.NetworkMessage.Endpoint;
 import belt.api.NetworkMessage.NetworkUpdate;
-import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Meta;
@@ -57,11 +56,7 @@ class EncryptedNetworkIT {
 
     @BeforeEach
     void twoNodes() throws Exception {
-        Assumptions.assumeTrue(
-                Capabilities.own()
-                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
-                        .isEmpty(),
-                "network namespaces need root: sudo ./mvnw verify");
+        Lab.assumeAvailable();
         for (String program : List.of("wg", "wireguard-go", "tcpdump")) {
             Assumptions.assumeTrue(
                     Command.of("sh", "-c", "command -v " + program).run().succeeded(),

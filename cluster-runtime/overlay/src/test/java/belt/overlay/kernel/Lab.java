@@ -1,5 +1,7 @@
 package belt.overlay.kernel;
 
+import belt.core.testkit.Needs;
+import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import java.io.Closeable;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Assumptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,19 @@ final class Lab {
         add("sw");
         Command.of("ip", "-n", ID + "sw", "link", "add", "name", "swb", "type", "bridge").output();
         Command.of("ip", "-n", ID + "sw", "link", "set", "dev", "swb", "up").output();
+    }
+
+    /// Skips the test unless this process can create and program network namespaces.
+    static void assumeAvailable() {
+        Assumptions.assumeTrue(
+                Capabilities.own()
+                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
+                        .isEmpty(),
+                "network namespaces need root: sudo ./mvnw verify");
+        Needs.program("ip", "iproute2");
+        Needs.program("nft", "nftables");
+        Needs.program("iptables", "iptables");
+        Needs.program("busybox", "busybox-static");
     }
 
     String add(String name) throws InterruptedException {

@@ -7,7 +7,6 @@ import belt.api.NetworkMessage.Endpoint;
 import belt.api.NetworkMessage.EndpointKey;
 import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.Deadline;
-import belt.linux.Capabilities;
 import belt.linux.NetNamespace;
 import belt.linux.ProcessId;
 import belt.model.Meta;
@@ -113,11 +112,7 @@ class NameStandbyIT {
 
     @BeforeAll
     static void requirePrograms() {
-        Assumptions.assumeTrue(
-                Capabilities.own()
-                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
-                        .isEmpty(),
-                "network namespaces need root: sudo ./mvnw verify");
+        Lab.assumeAvailable();
         Assumptions.assumeTrue(
                 Files.isExecutable(NameStandby.DNSMASQ), "needs the package dnsmasq-base");
     }

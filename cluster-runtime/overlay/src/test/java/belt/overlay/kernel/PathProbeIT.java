@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.overlay.diagnosis.PathProbe;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,11 +40,7 @@ class PathProbeIT {
 
     @BeforeEach
     void open() throws InterruptedException {
-        Assumptions.assumeTrue(
-                Capabilities.own()
-                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
-                        .isEmpty(),
-                "network namespaces need root: sudo ./mvnw verify");
+        Lab.assumeAvailable();
         lab = new Lab();
         for (int node = 1; node <= NODES; node++) {
             hosts.add(lab.host("p" + node, "10.9.0." + node));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.api.NetworkMessage.Endpoint;
 import belt.api.NetworkMessage.SitePeer;
 import belt.core.Deadline;
-import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.model.Location;
 import belt.model.Network;
@@ -40,11 +39,7 @@ class SitesIT {
 
     @BeforeEach
     void aContainerInEachSite() throws Exception {
-        Assumptions.assumeTrue(
-                Capabilities.own()
-                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
-                        .isEmpty(),
-                "network namespaces need root: sudo ./mvnw verify");
+        Lab.assumeAvailable();
         Assumptions.assumeTrue(
                 Command.of("sh", "-c", "command -v wg && command -v wireguard-go")
                         .run()

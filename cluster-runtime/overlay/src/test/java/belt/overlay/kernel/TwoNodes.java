@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.api.NetworkMessage.Endpoint;
 import belt.api.NetworkMessage.Gateway;
 import belt.api.NetworkMessage.NetworkUpdate;
-import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Network;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /// Two nodes with two containers each, on a network of their own (`s11` to `s22`) and on the ingress network (`i11` to
 /// `i22`), and an external client. Containers serve port 80 and echo on port 7.
@@ -46,11 +44,7 @@ final class TwoNodes {
     private final List<String> untouched = new ArrayList<>();
 
     TwoNodes() throws Exception {
-        Assumptions.assumeTrue(
-                Capabilities.own()
-                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
-                        .isEmpty(),
-                "network namespaces need root: sudo ./mvnw verify");
+        Lab.assumeAvailable();
         lab = new Lab();
         client = lab.host("cl", CLIENT);
         Lab.batch(client, "addr add fd09::100/64 dev eth0 nodad");

@@ -83,7 +83,7 @@ class DiagnosisApiTest {
         new DiagnosisApi(diagnosis).addTo(router);
         server =
                 ApiServer.start(
-                        List.of(new Listener.Unix(folder.resolve("s"), "root")),
+                        List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                         "Docker/0.1.0",
                         Duration.ofSeconds(5),
                         router);

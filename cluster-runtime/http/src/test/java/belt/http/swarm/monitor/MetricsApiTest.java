@@ -59,7 +59,7 @@ class MetricsApiTest {
         new MetricsApi(cluster, new OwnInfo("node1", "0.1.0", 1, 1, List.of())).addTo(router);
         try (ApiServer _ =
                         ApiServer.start(
-                                List.of(new Listener.Unix(folder.resolve("s"), "root")),
+                                List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                                 "Docker/0.1.0",
                                 Duration.ofSeconds(5),
                                 router);
