@@ -1,9 +1,8 @@
-package belt.model.image;
+package belt.model;
 
 import belt.core.Secret;
 import belt.core.json.JsonReader;
-import belt.model.ServiceSpec;
-import belt.model.TaskOption;
+import belt.model.image.ImageName;
 import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

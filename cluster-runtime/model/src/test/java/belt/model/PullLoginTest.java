@@ -1,10 +1,8 @@
-package belt.model.image;
+package belt.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Secret;
-import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.params.ParameterizedTest;
