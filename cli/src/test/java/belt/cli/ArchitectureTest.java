@@ -18,10 +18,12 @@ import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.ClusterLocks;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which package may import which, on the operator's side (docs/design/build.md). beltd's side has its own in
 /// `cluster-runtime/daemon`.
+@Tag("slow")
 class ArchitectureTest extends ArchitectureContract {
     /// What a module's package may import beside itself, what every module may.
     private static final Map<String, List<String>> MAY_IMPORT =

@@ -19,11 +19,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// No command ignores an option that selects its target or limits its changes. {@link PlanTest} covers `--plan`, `--dry-run`
 /// and `--explain`. The current cluster is `demo`, and `prod` also exists.
+@Tag("slow")
 class GlobalOptionsTest {
     private static final String FORCE = " -y --accept-risk data-loss";
 

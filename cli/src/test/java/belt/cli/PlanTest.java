@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// With `--plan` no command changes anything: not a byte in any file, nothing at a provider, nothing in a cluster. Each command of the
 /// catalogue has a line in {@link CommandLines}, and those that can act on the fakes are run without `--plan` too, to see that the same words do change
 /// something.
+@Tag("slow")
 class PlanTest {
     @TempDir private static Path folder;
     private static PlanWorld world;

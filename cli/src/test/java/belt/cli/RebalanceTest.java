@@ -6,10 +6,12 @@ import belt.daemon.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt rebalance` on a cluster in this process.
+@Tag("slow")
 class RebalanceTest {
     @Test
     void anEmptyNodeGetsItsShareAndDataStays(@TempDir Path folder) throws IOException {

@@ -38,9 +38,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A deployment without changes takes as many round trips for twenty services as for two.
+@Tag("slow")
 class RoundTripsTest {
     private static final String PING = "GET /_ping";
 

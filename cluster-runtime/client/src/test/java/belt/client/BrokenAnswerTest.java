@@ -10,12 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Managers that are killed or hang, and servers that are not managers.
+@Tag("slow")
 class BrokenAnswerTest {
     private static final String NODE =
             "{\"ID\":\"n1\",\"Version\":{\"Index\":1},\"Spec\":{\"Role\":\"worker\"}}";

@@ -9,10 +9,12 @@ import belt.daemon.fixture.CrossesBoundaries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The allowed imports between modules on a node's side (docs/design/build.md). The operator's side has its own in
 /// `cli`.
+@Tag("slow")
 class ArchitectureTest extends ArchitectureContract {
     private static final List<String> STATE = List.of("belt.model..", "belt.store..");
 

@@ -38,9 +38,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Certificates that are still valid, but whose owners no longer belong.
+@Tag("slow")
 class LostRightsTest {
     private static final String ACCEPTED = "HTTP/1.1 200";
     private static final String REFUSED = "HTTP/1.1 403";

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Three years of a cluster with two long power-offs. The only manual step is the one that an alert asks for.
+@Tag("slow")
 class ThreeYearsTest {
     @AutoClose private final AgingCluster aging = new AgingCluster(3, 1);
     private final TestCluster cluster = aging.cluster;

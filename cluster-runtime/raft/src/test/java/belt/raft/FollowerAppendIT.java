@@ -24,12 +24,14 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The test takes the place of a leader that sends entries again, as after a connection was replaced.
 @Timeout(120)
+@Tag("slow")
 class FollowerAppendIT {
     private static final long TERM = 1000;
 

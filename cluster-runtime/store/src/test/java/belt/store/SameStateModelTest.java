@@ -24,10 +24,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Managers that apply the same entries have the same replicated state, byte for byte: regardless of the leader's soft
 /// state, changes of leadership and starts from a snapshot.
+@Tag("slow")
 class SameStateModelTest {
     private static final List<TaskState> STATES = List.of(TaskState.values());
     private static final List<NodeState> NODE_STATES = List.of(NodeState.values());

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Broken, unusual and malicious peers: the server stays stable and continues to serve all others.
+@Tag("slow")
 class HostilePeersTest {
     private static final byte[] START_OF_HANDSHAKE = {22, 3, 1, 2, 0, 1, 0};
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -12,10 +12,12 @@ import belt.pki.PkiProblem;
 import belt.pki.tls.CurrentIdentity;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Everything here holds with either TLS implementation.
+@Tag("slow")
 class StreamTest {
     private final TestCluster cluster = TestCluster.create();
     private final NodeIdentity manager = cluster.manager();

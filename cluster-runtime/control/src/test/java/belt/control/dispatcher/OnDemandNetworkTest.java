@@ -27,11 +27,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sixteen nodes whose networks are on-demand from their first task on.
+@Tag("slow")
 class OnDemandNetworkTest extends FedNodes {
     private static final String FRONT = "n-front";
     private static final String INGRESS = "n-ingress";

@@ -2,9 +2,11 @@ package belt.daemon.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `-Dbelt.seed=N` sets the first seed, and `-Dbelt.seeds=N` how many run.
+@Tag("slow")
 class DataSimulationTest {
     @Test
     void noTaskStartsOnAnEmptyOrStaleCopy() throws InterruptedException {

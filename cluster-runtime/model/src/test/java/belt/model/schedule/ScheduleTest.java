@@ -8,10 +8,12 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ScheduleTest {
     private static Schedule schedule(String cron, String zone) {
         return Schedule.of(Map.of(Schedule.CRON, cron, Schedule.TIMEZONE, zone)).orElseThrow();
