@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +17,8 @@ class FirstContactIT {
     @TempDir private Path folder;
 
     private BeltRun run;
-    private TestSshd one;
-    private TestSshd two;
+    @AutoClose private TestSshd one;
+    @AutoClose private TestSshd two;
 
     @BeforeEach
     void begin() throws Exception {
@@ -40,12 +40,6 @@ class FirstContactIT {
                 "--generic-ssh-key=" + sshd.clientKey(),
                 "--bare",
                 name);
-    }
-
-    @AfterEach
-    void end() {
-        one.close();
-        two.close();
     }
 
     private Path known() {

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +41,7 @@ class InterruptsTest {
         try (var scope = interrupts.during("belt resume")) {
             assertThat(scope.requested()).isFalse();
             String pid = Long.toString(ProcessHandle.current().pid());
-            new ProcessBuilder(List.of("kill", "-TERM", pid)).start().waitFor();
+            new ProcessBuilder("sh", "-c", "kill -TERM " + pid).start().waitFor();
             assertThat(
                             Deadline.in(Duration.ofSeconds(30))
                                     .await(Duration.ofMillis(5), scope::requested))
