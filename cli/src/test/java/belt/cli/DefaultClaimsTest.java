@@ -24,12 +24,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Default claims from deployment to node removal, in a real cluster.
+@Tag("slow")
 class DefaultClaimsTest {
     private static final String DB =
             "services: {db: {image: db, volumes: ['data:/data'], deploy: {QUICK}}}\nvolumes: {data: {%s}}";

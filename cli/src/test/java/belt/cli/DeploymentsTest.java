@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Order, versions of secrets, schedules and claims of a compose file, in a real cluster.
+@Tag("slow")
 class DeploymentsTest {
     private static final String QUICK = "deploy: {update_config: {monitor: 1ms}}";
 

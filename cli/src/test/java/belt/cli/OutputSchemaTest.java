@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `-o json` prints has a published form, which programs rely on, and the other formats follow from it.
+@Tag("slow")
 class OutputSchemaTest {
     private static final Path PAGE = Path.of("../docs/reference/output.schema.json");
 

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Admins and a pipeline on a cluster whose manager is a droplet of the fake DigitalOcean. The detected address is always 127.0.0.1.
+@Tag("slow")
 class TeamAccessTest {
     private static final String MANAGER = "127.99.0.1";
     private static final String APPLY = "firewall apply -y --accept-risk lose-access ";
