@@ -63,7 +63,7 @@ final class StarterFile {
                 Yaml.text(Map.of("cluster", name))
                         + Yaml.text(Map.of("provider", machine.destination().provider().name()))
                         + "machines:\n"
-                        + Yaml.text(List.of(machine.keys())).indent(2)
+                        + machine.yaml().indent(2)
                         + (project.isPresent() ? "project: .\n" : "");
         Path path = directory.resolve("belt.yaml");
         ClusterFile file = ClusterFileReader.parse(path.toString(), text);

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.cluster.Defines;
+import belt.cli.output.Yaml;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -11,7 +12,6 @@ import belt.operations.workspace.invocation.RequestProblem;
 import belt.provider.Capability;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,8 +36,8 @@ final class StarterOptions {
     private final Opt<List<String>> define =
             Opt.list("--define", "KEY=VALUE").help("set a provider option for a new cluster");
 
-    /// @param keys of its entry in the cluster file
-    record FirstMachine(Destination destination, Map<String, Object> keys) {}
+    /// @param yaml its entry under `machines` in the cluster file
+    record FirstMachine(Destination destination, String yaml) {}
 
     Spec addTo(Spec spec) {
         return spec.options(provider, server, size, region, define);
@@ -86,7 +86,7 @@ final class StarterOptions {
         if (!destination.options().isEmpty()) {
             keys.put("options", destination.options());
         }
-        return new FirstMachine(destination, keys);
+        return new FirstMachine(destination, Yaml.text(List.of(keys)));
     }
 
     /// A script may repeat the command that wrote the file, but these options never override a file.
