@@ -15,7 +15,7 @@ public enum ImageProblem implements ProblemCode {
     NOT_STORED("image.not-stored", "Fix the reported problem, then run the command again"),
     NOT_PULLED(
             "image.not-pulled",
-            "Check the image's name; for a private image or a rate limit, run docker login and add --with-registry-auth"),
+            "Check the image name and the registry's status; if denied, run docker login and add --with-registry-auth"),
     IN_USE("image.in-use", "Update or remove the services that use the image first"),
     UNKNOWN("image.unknown", "List the cluster's images with belt image ls");
 

@@ -98,9 +98,9 @@ final class ServiceLogins {
                 && !mayReplace(match, ask(manager, image, login))) {
             kept.add(service.name());
             out.warnOnce(
-                    "the registry did not accept your login for "
+                    "the registry is unavailable or rejected your login for "
                             + image
-                            + ", so the cluster keeps its stored login; run docker login, or add --with-registry-auth to store yours anyway");
+                            + ", so the cluster keeps its stored login; add -v to see the reason, or --with-registry-auth to store yours anyway");
             return;
         }
         try {
