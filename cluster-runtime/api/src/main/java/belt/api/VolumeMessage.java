@@ -5,6 +5,8 @@ import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotPage;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +43,25 @@ public sealed interface VolumeMessage extends Message {
     ///
     /// @param event to be stored; null for none
     /// @param lockOwners host names from repository locks
+    /// @param page to be stored as the result of the task's request; null for none
     record BackupCall(
-            long number, TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
+            long number,
+            TaskId task,
+            @Nullable BackupEvent event,
+            List<String> lockOwners,
+            @Nullable SnapshotPage page)
             implements VolumeMessage {}
 
     /// ↓ The answer to {@link BackupCall}.
     ///
     /// @param plan null if there is an error
     /// @param running whether each lock owner is running, where that is known
+    /// @param request what the task is to do instead of a backup
     record BackupReply(
-            long number, @Nullable BackupPlan plan, Map<String, Boolean> running, String error)
+            long number,
+            @Nullable BackupPlan plan,
+            Map<String, Boolean> running,
+            String error,
+            @Nullable RepositoryRequest request)
             implements VolumeMessage {}
 }

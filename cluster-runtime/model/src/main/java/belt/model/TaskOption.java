@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/// The ways in which a task can behave like a container of Docker Compose instead of a task of Swarm. Each
+/// The ways in which a task can differ from a task of Swarm, mostly to behave like a container of Docker Compose. Each
 /// is one of the {@link ContainerFeatures}.
 public enum TaskOption {
     /// Templates in the environment are not expanded, and the variables that identify the task are not added.
@@ -18,7 +18,9 @@ public enum TaskOption {
     /// A task whose process exits with an error is not replaced. One that loses its node still is.
     FINAL_EXIT,
     /// The node only creates the container. A client attaches to it and starts it.
-    CLIENT_START;
+    CLIENT_START,
+    /// Instead of running the command, the node carries out the repository request that the leader has for the job.
+    REPOSITORY_REQUEST;
 
     /// Whether a service was deployed as part of a Compose project.
     public static boolean followsCompose(ServiceSpec spec) {

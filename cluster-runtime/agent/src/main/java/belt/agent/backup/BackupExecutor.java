@@ -11,7 +11,6 @@ import belt.model.backup.RepositoryRequest;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -43,15 +42,13 @@ public final class BackupExecutor implements Executor, AutoCloseable {
 
     @Override
     public Controller controller(TaskWork work) {
-        Optional<RepositoryRequest> request = RepositoryRequest.find(work.spec());
-        return request.map(RepositoryRequest::settings)
-                .or(() -> BackupSettings.find(work.spec()))
-                // The previous version of beltd may have started the task as a process.
-                .filter(_ -> !processes.hasStarted(work.id()))
-                .<Controller>map(settings ->
-                        new BackupController(
-                                new BackupTask(host, work, settings, request), running))
-                .orElseGet(() -> processes.controller(work));
+        boolean internal =
+                RepositoryRequest.isJob(work.spec())
+                        || BackupSettings.find(work.spec()).isPresent();
+        // The previous version of beltd may have started the task as a process.
+        return internal && !processes.hasStarted(work.id())
+                ? new BackupController(new BackupTask(host, work), running)
+                : processes.controller(work);
     }
 
     @Override

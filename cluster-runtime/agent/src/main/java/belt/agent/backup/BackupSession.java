@@ -8,6 +8,9 @@ import belt.model.TaskId;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupSettings;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.SnapshotPage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,24 +46,37 @@ public final class BackupSession {
         Optional.ofNullable(open.get(reply.number())).ifPresent(waiting -> waiting.complete(reply));
     }
 
+    RepositoryRequest requireRequest(TaskId task) throws IOException, InterruptedException {
+        return call(task, null, List.of(), null)
+                .map(VolumeMessage.BackupReply::request)
+                .orElseThrow(() -> new BackupFailure("the leader has no request for this job"));
+    }
+
+    /// Returns once the listing is stored.
+    void report(TaskId task, SnapshotListing listing) throws IOException, InterruptedException {
+        for (SnapshotPage page : SnapshotPage.split(listing)) {
+            var _ = call(task, null, List.of(), page);
+        }
+    }
+
     BackupLeader leaderOf(TaskId task, BackupSettings settings) {
         return new BackupLeader() {
             @Override
             public BackupPlan plan() throws IOException, InterruptedException {
-                return call(task, null, List.of())
+                return call(task, null, List.of(), null)
                         .map(VolumeMessage.BackupReply::plan)
                         .orElse(BackupPlan.withoutLeader(settings));
             }
 
             @Override
             public void report(BackupEvent event) throws IOException, InterruptedException {
-                var _ = call(task, event, List.of());
+                var _ = call(task, event, List.of(), null);
             }
 
             @Override
             public Map<String, Boolean> running(List<String> lockOwners)
                     throws IOException, InterruptedException {
-                return call(task, null, lockOwners)
+                return call(task, null, lockOwners, null)
                         .map(VolumeMessage.BackupReply::running)
                         .orElse(Map.of());
             }
@@ -69,7 +85,10 @@ public final class BackupSession {
 
     /// @return empty if the leader is too old for the call
     private Optional<VolumeMessage.BackupReply> call(
-            TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
+            TaskId task,
+            @Nullable BackupEvent event,
+            List<String> lockOwners,
+            @Nullable SnapshotPage page)
             throws BackupFailure, InterruptedException {
         Deadline deadline = Deadline.in(LEADER_TIMEOUT);
         String error = "the node is not connected";
@@ -81,7 +100,8 @@ public final class BackupSession {
             var pending = new CompletableFuture<VolumeMessage.BackupReply>();
             open.put(number, pending);
             try {
-                if (send.test(new VolumeMessage.BackupCall(number, task, event, lockOwners))) {
+                if (send.test(
+                        new VolumeMessage.BackupCall(number, task, event, lockOwners, page))) {
                     VolumeMessage.BackupReply reply =
                             pending.get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                     if (reply.plan() != null) {

@@ -3,9 +3,11 @@ package belt.agent.backup;
 import belt.agent.task.TaskWork;
 import belt.core.shell.PackageScripts;
 import belt.model.StagedCopy;
+import belt.model.TaskOption;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupSettings;
+import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import java.io.IOException;
@@ -21,18 +23,18 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The work of one task of a backup job.
-///
-/// @param request empty for a regular backup
-record BackupTask(
-        BackupHost host,
-        TaskWork work,
-        BackupSettings settings,
-        Optional<RepositoryRequest> request) {
+/// The work of one task of a backup job, or of a job with a {@link RepositoryRequest}.
+record BackupTask(BackupHost host, TaskWork work) {
     /// Limits the damage if the backup itself is what ends beltd.
     private static final int MAX_STARTS = 3;
 
     void run() throws IOException, InterruptedException {
+        Optional<RepositoryRequest> request =
+                hasStoredRequest()
+                        ? Optional.of(host.session().requireRequest(work.id()))
+                        : LegacyRepositoryJob.findRequest(work.spec());
+        BackupSettings settings =
+                request.map(RepositoryRequest::settings).or(this::findBackup).orElseThrow();
         Programs programs = host.programs(work.id(), settings.timeout());
         Files.createDirectories(
                 programs.scratch(),
@@ -46,16 +48,16 @@ record BackupTask(
                 > MAX_STARTS) {
             throw new BackupFailure("beltd exited " + MAX_STARTS + " times during this run");
         }
-        BackupPlan plan = leader().plan();
+        BackupPlan plan = leader(settings).plan();
         log("using repository " + settings.repository());
         programs.run("sh", "-c", PackageScripts.ensureProgram("restic").text())
                 .require("installing restic");
         var restic =
                 new Restic(
-                        programs.with(environment(programs.scratch())),
+                        programs.with(environment(settings, programs.scratch())),
                         settings,
                         plan.scope().lockOwner(work.node().id(), work.id()),
-                        leader(),
+                        leader(settings),
                         this::log);
         if (request.isEmpty()) {
             new RepositoryOpener(restic).open(plan, false);
@@ -67,15 +69,15 @@ record BackupTask(
                 new RepositoryOpener(restic)
                         .readConfig()
                         .require("opening repository " + settings.repository());
-                new SnapshotListing(
-                                plan.scope(),
-                                SnapshotCatalog.read(
-                                                restic,
-                                                List.of(settings.volume()),
-                                                request.get().wantedId())
-                                        .snapshots())
-                        .toLines()
-                        .forEach(this::log);
+                var catalog =
+                        SnapshotCatalog.read(
+                                restic, List.of(settings.volume()), request.get().wantedId());
+                var listing = new SnapshotListing(plan.scope(), catalog.snapshots());
+                if (hasStoredRequest()) {
+                    host.session().report(work.id(), listing);
+                } else {
+                    LegacyRepositoryJob.toLog(listing).forEach(this::log);
+                }
             }
             case FETCH -> fetch(restic, request.get().fetches());
             case NEW_REPOSITORY -> new RepositoryOpener(restic).open(plan, true);
@@ -85,15 +87,24 @@ record BackupTask(
     void reportFailure(String error) throws InterruptedException {
         log(error);
         try {
-            if (request.isEmpty()) {
-                leader().report(new BackupEvent.Failed(host.clock().instant(), error));
+            Optional<BackupSettings> backup = findBackup();
+            if (backup.isPresent()) {
+                leader(backup.get()).report(new BackupEvent.Failed(host.clock().instant(), error));
             }
         } catch (IOException e) {
             log(BackupFailure.describe(e));
         }
     }
 
-    private BackupLeader leader() {
+    private boolean hasStoredRequest() {
+        return TaskOption.REPOSITORY_REQUEST.isSet(work.spec().container());
+    }
+
+    private Optional<BackupSettings> findBackup() {
+        return BackupSettings.find(work.spec());
+    }
+
+    private BackupLeader leader(BackupSettings settings) {
         return host.session().leaderOf(work.id(), settings);
     }
 
@@ -101,7 +112,8 @@ record BackupTask(
         host.log(work.id()).append(line);
     }
 
-    private Map<String, String> environment(Path scratch) throws IOException, InterruptedException {
+    private Map<String, String> environment(BackupSettings settings, Path scratch)
+            throws IOException, InterruptedException {
         Path secrets = work.files().place(work).resolve("run/secrets");
         Path credentials = secrets.resolve(BackupSettings.CREDENTIALS);
         var environment =
@@ -136,7 +148,7 @@ record BackupTask(
             throw new BackupFailure("timed out waiting for another backup of the same containers");
         }
         try {
-            new BackupRun(restic, leader().plan(), workloads).run();
+            new BackupRun(restic, restic.leader().plan(), workloads).run();
         } finally {
             turn.release();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.json.Json;
 import belt.model.backup.BackupScope;
+import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
@@ -125,8 +126,12 @@ class SnapshotRulesTest {
     void aLongListingSurvivesTheLogAndATruncatedOneIsRejected() {
         IntStream.range(0, 500).forEach(_ -> add(PRODUCTION, "a"));
         var listing = new SnapshotListing(PRODUCTION, all);
-        assertThat(SnapshotListing.findIn(listing.toLines())).contains(listing);
-        assertThat(SnapshotListing.findIn(listing.toLines().subList(0, 2))).isEmpty();
+        assertThat(LegacyRepositoryJob.findListing(LegacyRepositoryJob.toLog(listing)))
+                .contains(listing);
+        assertThat(
+                        LegacyRepositoryJob.findListing(
+                                LegacyRepositoryJob.toLog(listing).subList(0, 2)))
+                .isEmpty();
     }
 
     @Test

@@ -20,7 +20,7 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
     void check(Service job) {
         // The command that starts such a job reports its result.
         if (job.spec().labels().containsKey(ServiceSpec.ONE_OFF_LABEL)
-                || RepositoryRequest.find(job.spec()).isPresent()) {
+                || RepositoryRequest.isJob(job.spec())) {
             return;
         }
         BackupSettings.find(job.spec())

@@ -59,11 +59,23 @@ public final class BackupOps {
     public VolumeMessage.BackupReply answer(NodeId node, VolumeMessage.BackupCall call) {
         lock.lock();
         try {
-            BackupPlan plan = store.read(view -> findPlan(view, node, call.task())).orElse(null);
-            BackupEvent event = call.event();
-            if (plan == null) {
-                return refusal(call, "the task is not a running backup job of this node");
+            Task task =
+                    store.read(view -> view.task(call.task()))
+                            .filter(each -> node.equals(each.nodeId()) && isActive(each))
+                            .orElse(null);
+            if (task == null) {
+                return refusal(call, "the task is not running on this node");
             }
+            Optional<RepositoryRequest> request =
+                    store.read(view -> RepositoryRequests.find(view, task));
+            BackupPlan plan = store.read(view -> findPlan(view, node, task, request)).orElse(null);
+            if (plan == null) {
+                return refusal(call, "the task has neither backup settings nor a request");
+            }
+            if (call.page() != null && request.isPresent()) {
+                commit.of(RepositoryRequests.storing(task.serviceId(), call.page()));
+            }
+            BackupEvent event = call.event();
             if (event != null && !record(node, plan, event)) {
                 return refusal(call, "the backup status was changed concurrently");
             }
@@ -74,7 +86,8 @@ public final class BackupOps {
                     call.number(),
                     plan,
                     store.read(view -> lockOwners(view, plan.scope(), call.lockOwners())),
-                    "");
+                    "",
+                    request.orElse(null));
         } catch (BeltException e) {
             return refusal(call, String.valueOf(e.getMessage()));
         } finally {
@@ -83,7 +96,7 @@ public final class BackupOps {
     }
 
     private static VolumeMessage.BackupReply refusal(VolumeMessage.BackupCall call, String error) {
-        return new VolumeMessage.BackupReply(call.number(), null, Map.of(), error);
+        return new VolumeMessage.BackupReply(call.number(), null, Map.of(), error, null);
     }
 
     private boolean record(NodeId node, BackupPlan plan, BackupEvent event) {
@@ -175,16 +188,13 @@ public final class BackupOps {
                 : claim.identity();
     }
 
-    private Optional<BackupPlan> findPlan(View view, NodeId node, TaskId id) {
-        return view.task(id)
-                .filter(task -> node.equals(task.nodeId()) && isActive(task))
-                .flatMap(task ->
+    private Optional<BackupPlan> findPlan(
+            View view, NodeId node, Task task, Optional<RepositoryRequest> request) {
+        return request.map(RepositoryRequest::settings)
+                .or(() ->
                         view.spec(task.serviceId(), task.specVersion())
-                                .flatMap(spec ->
-                                        RepositoryRequest.find(spec)
-                                                .map(RepositoryRequest::settings)
-                                                .or(() -> BackupSettings.find(spec)))
-                                .map(settings -> plan(view, node, task, settings)));
+                                .flatMap(BackupSettings::find))
+                .map(settings -> plan(view, node, task, settings));
     }
 
     private static boolean isActive(Task task) {

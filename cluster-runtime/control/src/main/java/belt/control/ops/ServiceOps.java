@@ -294,7 +294,9 @@ public final class ServiceOps {
         if (store.read(view -> view.service(id)).isEmpty()) {
             throw SwarmTexts.serviceNotFound(id.value());
         }
-        commit.of(new Action.RemoveService(id));
+        var actions = new ArrayList<Action>(List.of(new Action.RemoveService(id)));
+        actions.addAll(store.read(view -> RepositoryRequests.removedWith(view, id)));
+        commit.of(actions.toArray(Action[]::new));
     }
 
     /// Deletes the records of tasks that are stopping, without waiting for them to end.

@@ -14,6 +14,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.TaskOption;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
@@ -23,8 +24,15 @@ import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupSettings;
+import belt.model.backup.LegacyRepositoryJob;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.SnapshotPage;
+import belt.model.backup.VolumeSnapshot;
 import belt.pki.ClusterCa;
 import belt.store.Action;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,8 +101,104 @@ class BackupOpsTest {
 
     private BackupPlan call(Task task, @Nullable BackupEvent event) {
         return Objects.requireNonNull(
-                backups.answer(node, new VolumeMessage.BackupCall(1, task.id(), event, List.of()))
+                backups.answer(
+                                node,
+                                new VolumeMessage.BackupCall(1, task.id(), event, List.of(), null))
                         .plan());
+    }
+
+    private Task startRequestJob(String name) {
+        ServiceId job =
+                cluster.create(
+                        TaskOption.REPOSITORY_REQUEST.addTo(
+                                ServiceSpec.ofProcess(name, List.of("false"))
+                                        .withMode(new ServiceMode.ReplicatedJob(1, 1))));
+        cluster.settle();
+        return cluster.tasks(job).getFirst();
+    }
+
+    private void store(Task task, RepositoryRequest request) {
+        cluster.propose(
+                new Action.PutResource(
+                        RepositoryRequest.KIND.encode(task.serviceId().value(), request), 0));
+    }
+
+    /// Each call reaches a new leader.
+    private VolumeMessage.BackupReply send(Task task, @Nullable SnapshotPage page) {
+        return new BackupOps(cluster.store, cluster.log)
+                .answer(
+                        Objects.requireNonNull(task.nodeId()),
+                        new VolumeMessage.BackupCall(1, task.id(), null, List.of(), page));
+    }
+
+    private List<SnapshotPage> storedPages() {
+        return cluster.store.read(view ->
+                view.resources(SnapshotPage.KIND).stream().map(SnapshotPage.KIND::decode).toList());
+    }
+
+    private static SnapshotListing listing(int size) {
+        var snapshots = new ArrayList<VolumeSnapshot>();
+        for (int i = 0; i < size; i++) {
+            snapshots.add(
+                    new VolumeSnapshot(
+                            "s" + i,
+                            Instant.EPOCH,
+                            "data",
+                            BackupScope.UNKNOWN,
+                            "",
+                            "c" + i,
+                            "data",
+                            VolumeSnapshot.Pass.SINGLE,
+                            1,
+                            1,
+                            true));
+        }
+        return new SnapshotListing(BackupScope.UNKNOWN, snapshots);
+    }
+
+    private RepositoryRequest listRequest() {
+        return new RepositoryRequest(
+                call(start("data", "/a"), null).settings(),
+                RepositoryRequest.Operation.LIST,
+                List.of(),
+                "");
+    }
+
+    @Test
+    void aRequestAndItsListingLastAsLongAsTheirJob() {
+        RepositoryRequest request = listRequest();
+        cluster.join(Specs.withContainerFeatures(Specs.node("node2")));
+        Task task = startRequestJob("list");
+        Task concurrent = startRequestJob("concurrent");
+        assertThat(send(task, null).plan()).as("the node repeats the call").isNull();
+        store(task, request);
+        store(concurrent, request);
+        assertThat(send(task, null).request()).isEqualTo(request);
+
+        for (int size : List.of(6000, 501, 0)) { // the task starts over twice
+            for (SnapshotPage page : SnapshotPage.split(listing(size))) {
+                assertThat(send(task, page).error()).isEmpty();
+                assertThat(SnapshotPage.join(storedPages()).isPresent())
+                        .isEqualTo(page.index() == page.count() - 1);
+            }
+            assertThat(SnapshotPage.join(storedPages())).contains(listing(size));
+        }
+
+        new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock)
+                .remove(task.serviceId());
+        assertThat(storedPages()).isEmpty();
+        assertThat(send(task, null).request()).isNull();
+        assertThat(send(concurrent, null).request()).isEqualTo(request);
+    }
+
+    @Test
+    void servesTheRequestOfAnOlderClient() {
+        RepositoryRequest request = listRequest();
+        ServiceSpec spec = ServiceSpec.ofProcess("list", List.of("false"));
+        ServiceId job = cluster.create(LegacyRepositoryJob.withRequest(spec, request));
+        cluster.settle();
+        assertThat(call(cluster.tasks(job).getFirst(), null).settings())
+                .isEqualTo(request.settings());
     }
 
     @Test
@@ -135,7 +239,8 @@ class BackupOpsTest {
                         List.of(
                                 own,
                                 "node1",
-                                new BackupScope("staging", "").lockOwner(node, other.id())));
+                                new BackupScope("staging", "").lockOwner(node, other.id())),
+                        null);
         assertThat(backups.answer(node, question).running()).isEqualTo(Map.of(own, true));
         cluster.end(other, TaskState.FAILED);
         assertThat(backups.answer(node, question).running()).isEqualTo(Map.of(own, false));

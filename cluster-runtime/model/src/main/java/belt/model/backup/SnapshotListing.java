@@ -1,19 +1,13 @@
 package belt.model.backup;
 
-import belt.core.codec.RecordCodec;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The snapshots of a volume and of the volumes that were captured with it, oldest first.
 ///
 /// @param scope that of the cluster that asked
 public record SnapshotListing(BackupScope scope, List<VolumeSnapshot> snapshots) {
-    private static final String LINE_PREFIX = "listing ";
-    private static final String END = "end of listing";
-    private static final int LINE_LENGTH = 4096;
 
     public List<VolumeSnapshot> of(String volume) {
         return snapshots.stream().filter(each -> each.volume().equals(volume)).toList();
@@ -74,30 +68,5 @@ public record SnapshotListing(BackupScope scope, List<VolumeSnapshot> snapshots)
     public boolean isForeign(VolumeSnapshot snapshot) {
         return !snapshot.scope().equals(BackupScope.UNKNOWN)
                 && !snapshot.scope().cluster().equals(scope.cluster());
-    }
-
-    /// Encodes the listing for a task's log.
-    public List<String> toLines() {
-        String text =
-                Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'})
-                        .encodeToString(RecordCodec.of(SnapshotListing.class).encode(this));
-        return Stream.concat(text.lines().map(line -> LINE_PREFIX + line), Stream.of(END)).toList();
-    }
-
-    /// @return empty unless the log has a whole listing
-    public static Optional<SnapshotListing> findIn(List<String> log) {
-        int end = log.lastIndexOf(END);
-        if (end < 0) {
-            return Optional.empty();
-        }
-        List<String> lines =
-                log.subList(0, end).reversed().stream()
-                        .takeWhile(line -> line.startsWith(LINE_PREFIX))
-                        .map(line -> line.substring(LINE_PREFIX.length()))
-                        .toList()
-                        .reversed();
-        return Optional.of(
-                RecordCodec.of(SnapshotListing.class)
-                        .decode(Base64.getDecoder().decode(String.join("", lines))));
     }
 }

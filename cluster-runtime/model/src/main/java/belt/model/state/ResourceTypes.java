@@ -5,6 +5,8 @@ import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
 import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotPage;
 import belt.model.health.AlertDelivery;
 import belt.model.health.AlertReceiver;
 import java.util.List;
@@ -34,6 +36,8 @@ public final class ResourceTypes {
                     NodeVolumes.KIND,
                     OperationRecord.KIND,
                     ProxySettings.KIND,
+                    RepositoryRequest.KIND,
+                    SnapshotPage.KIND,
                     StackReleases.KIND);
 
     private ResourceTypes() {}

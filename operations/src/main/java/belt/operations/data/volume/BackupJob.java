@@ -1,11 +1,13 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
+import belt.model.ServiceSpec;
 import belt.model.backup.BackupSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +50,15 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
 
     public String volume() {
         return settings.volume();
+    }
+
+    /// A job that runs once on a node, with the secrets of this one but without its settings.
+    ServiceSpec oneOff(String name, NodeSummary node, List<String> command) {
+        return service.spec()
+                .withName(name)
+                .withLabels(stackLabels())
+                .withConstraints(List.of("node.id==" + node.id()))
+                .withCommand(command);
     }
 
     List<String> restoreCommandForOlderNodes(String snapshot, String directory) {

@@ -10,10 +10,16 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.RandomId;
 import belt.model.Availability;
+import belt.model.ContainerFeatures;
 import belt.model.NodeState;
+import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.TaskState;
+import belt.model.TypedResource;
+import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
+import belt.model.backup.SnapshotPage;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Reporter;
@@ -23,7 +29,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +101,7 @@ public final class BackupRepository {
 
     /// @param wantedId as in {@link RepositoryRequest}
     public SnapshotListing list(String wantedId) throws InterruptedException {
-        return SnapshotListing.findIn(run(RepositoryRequest.Operation.LIST, List.of(), wantedId))
+        return run(RepositoryRequest.Operation.LIST, List.of(), wantedId)
                 .orElseThrow(() ->
                         failure(
                                 "the list of snapshots is incomplete; the node's disk may be full"));
@@ -111,29 +116,26 @@ public final class BackupRepository {
         run(RepositoryRequest.Operation.FETCH, fetches, "");
     }
 
-    /// @return the job's log
-    private List<String> run(
+    /// @return the listing, if one was requested and is complete
+    private Optional<SnapshotListing> run(
             RepositoryRequest.Operation operation,
             List<RepositoryRequest.Fetch> fetches,
             String wantedId)
             throws InterruptedException {
         removeLeftovers();
-        var labels = new HashMap<>(job.stackLabels());
-        labels.put(
-                RepositoryRequest.LABEL,
-                new RepositoryRequest(job.settings(), operation, fetches, wantedId).encode());
+        var request = new RepositoryRequest(job.settings(), operation, fetches, wantedId);
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
+        ServiceSpec plain = job.oneOff(name, node, List.of("false"));
+        ServiceSpec spec = TaskOption.REPOSITORY_REQUEST.addTo(plain);
+        boolean supported = isSupported(spec);
         String id =
                 manager()
                         .services()
-                        .create(
-                                job.service()
-                                        .spec()
-                                        .withName(name)
-                                        .withLabels(labels)
-                                        .withConstraints(List.of("node.id==" + node.id()))
-                                        .withCommand(List.of("false")));
+                        .create(supported ? spec : LegacyRepositoryJob.withRequest(plain, request));
         try {
+            if (supported) {
+                manager().resources().put(RepositoryRequest.KIND, id, request);
+            }
             polling.require(
                     "job " + name + " has finished",
                     CoreProblem.DEADLINE,
@@ -151,13 +153,30 @@ public final class BackupRepository {
                                 ? "job " + name + " was stopped"
                                 : task.status().error());
             }
-            return log(manager(), task);
+            if (operation != RepositoryRequest.Operation.LIST) {
+                return Optional.empty();
+            }
+            return supported
+                    ? SnapshotPage.join(
+                            manager().resources().list(SnapshotPage.KIND, id).stream()
+                                    .map(TypedResource::value)
+                                    .toList())
+                    : LegacyRepositoryJob.findListing(log(manager(), task));
         } catch (BeltException.StillRunning e) {
             throw failure(
                     e.getMessage() + "; the job was canceled; allow more time with --timeout");
         } finally {
             remove(id);
         }
+    }
+
+    /// Whether the node and every manager that could become the leader support the job.
+    private boolean isSupported(ServiceSpec spec) throws InterruptedException {
+        List<String> features = ContainerFeatures.CURRENT.requiredBy(spec.container());
+        return manager().nodes().list().stream()
+                        .filter(each -> each.manager() || each.id().equals(node.id()))
+                        .allMatch(each -> each.description().features().containsAll(features))
+                && manager().resources().supports(RepositoryRequest.KIND);
     }
 
     private ClusterClient manager() throws InterruptedException {
@@ -184,7 +203,7 @@ public final class BackupRepository {
     private void removeLeftovers() throws InterruptedException {
         Instant limit = clock.instant().minus(LEFTOVER_AGE);
         for (ServiceSummary service : manager().services().list()) {
-            if (service.labels().containsKey(RepositoryRequest.LABEL)
+            if (RepositoryRequest.isJob(service.spec())
                     && service.createdAt().isBefore(limit)
                     && findEnded(service.id())
                             .filter(task -> task.status().at().isBefore(limit))

@@ -73,17 +73,8 @@ public record LegacyRestore(
 
         ClusterClient manager = apis.manager().client();
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
-        String id =
-                manager.services()
-                        .create(
-                                job.service()
-                                        .spec()
-                                        .withName(name)
-                                        .withLabels(job.stackLabels())
-                                        .withConstraints(List.of("node.id==" + target.id()))
-                                        .withCommand(
-                                                job.restoreCommandForOlderNodes(
-                                                        snapshot, directory)));
+        List<String> command = job.restoreCommandForOlderNodes(snapshot, directory);
+        String id = manager.services().create(job.oneOff(name, target, command));
         try {
             convergence.awaitRun(name);
             for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(id)))) {
