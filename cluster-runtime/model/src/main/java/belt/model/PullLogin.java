@@ -2,6 +2,7 @@ package belt.model;
 
 import belt.core.Secret;
 import belt.core.json.JsonReader;
+import belt.model.Dialect.Rule;
 import belt.model.image.ImageName;
 import java.util.Base64;
 import java.util.Map;
@@ -15,7 +16,7 @@ public final class PullLogin {
     public static @Nullable Secret of(ServiceSpec spec) {
         Secret login = spec.registryAuth();
         return login != null
-                        && TaskOption.followsCompose(spec)
+                        && spec.dialect().has(Rule.LOGIN_PER_REGISTRY)
                         && isForAnotherRegistry(login, spec.image())
                 ? null
                 : login;

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endpoint ports and name resolution; null = unspecified
 /// @param registryAuth credentials with which nodes pull the image, as clients send them in `X-Registry-Auth`; null =
 ///     none. Never shown, and a change does not replace tasks
+/// @param storedDialect null for the default; see {@link #dialect}
 public record ServiceSpec(
         String name,
         Map<String, String> labels,
@@ -34,12 +35,14 @@ public record ServiceSpec(
         @Nullable UpdateConfig update,
         @Nullable UpdateConfig rollback,
         @Nullable EndpointSpec endpoint,
-        @Nullable Secret registryAuth) {
+        @Nullable Secret registryAuth,
+        @Nullable Dialect storedDialect) {
     /// Marks the job of a `belt compose run`.
     public static final String ONE_OFF_LABEL = "belt.compose.run";
 
     public ServiceSpec {
         labels = Map.copyOf(labels);
+        storedDialect = Dialect.toStored(storedDialect, task.container());
     }
 
     /// A service whose image needs no credentials.
@@ -51,7 +54,7 @@ public record ServiceSpec(
             @Nullable UpdateConfig update,
             @Nullable UpdateConfig rollback,
             @Nullable EndpointSpec endpoint) {
-        this(name, labels, task, mode, update, rollback, endpoint, null);
+        this(name, labels, task, mode, update, rollback, endpoint, null, null);
     }
 
     /// One replica of an image, with default settings.
@@ -71,6 +74,16 @@ public record ServiceSpec(
         return ofImage(name, "")
                 .changeTask(task -> task.withRuntime(TaskRuntime.EXEC))
                 .withCommand(command);
+    }
+
+    /// The dialect in which the service was deployed. Changing it does not replace tasks.
+    public Dialect dialect() {
+        return storedDialect == null ? Dialect.STACK : storedDialect;
+    }
+
+    public ServiceSpec withDialect(Dialect other) {
+        return new ServiceSpec(
+                name, labels, task, mode, update, rollback, endpoint, registryAuth, other);
     }
 
     public ContainerSpec container() {
@@ -123,31 +136,38 @@ public record ServiceSpec(
     }
 
     public ServiceSpec withName(String other) {
-        return new ServiceSpec(other, labels, task, mode, update, rollback, endpoint, registryAuth);
+        return new ServiceSpec(
+                other, labels, task, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withLabels(Map<String, String> other) {
-        return new ServiceSpec(name, other, task, mode, update, rollback, endpoint, registryAuth);
+        return new ServiceSpec(
+                name, other, task, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withMode(ServiceMode other) {
-        return new ServiceSpec(name, labels, task, other, update, rollback, endpoint, registryAuth);
+        return new ServiceSpec(
+                name, labels, task, other, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withTask(TaskSpec other) {
-        return new ServiceSpec(name, labels, other, mode, update, rollback, endpoint, registryAuth);
+        return new ServiceSpec(
+                name, labels, other, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withUpdate(@Nullable UpdateConfig other) {
-        return new ServiceSpec(name, labels, task, mode, other, rollback, endpoint, registryAuth);
+        return new ServiceSpec(
+                name, labels, task, mode, other, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withRollback(@Nullable UpdateConfig other) {
-        return new ServiceSpec(name, labels, task, mode, update, other, endpoint, registryAuth);
+        return new ServiceSpec(
+                name, labels, task, mode, update, other, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withRegistryAuth(@Nullable Secret other) {
-        return new ServiceSpec(name, labels, task, mode, update, rollback, endpoint, other);
+        return new ServiceSpec(
+                name, labels, task, mode, update, rollback, endpoint, other, dialect());
     }
 
     /// This spec with the image as another one spells it, if both mean the same: the `docker` command adds `:latest`, and
@@ -262,7 +282,8 @@ public record ServiceSpec(
     }
 
     public ServiceSpec withEndpoint(@Nullable EndpointSpec other) {
-        return new ServiceSpec(name, labels, task, mode, update, rollback, other, registryAuth);
+        return new ServiceSpec(
+                name, labels, task, mode, update, rollback, other, registryAuth, dialect());
     }
 
     public ServiceSpec withPorts(List<PortConfig> ports) {

@@ -22,11 +22,6 @@ public enum TaskOption {
     /// Instead of running the command, the node carries out the repository request that the leader has for the job.
     REPOSITORY_REQUEST;
 
-    /// Whether a service was deployed as part of a Compose project.
-    public static boolean followsCompose(ServiceSpec spec) {
-        return KEEP_UNHEALTHY.isSet(spec.container());
-    }
-
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -28,8 +28,7 @@ class PullLoginTest {
                         .getBytes(StandardCharsets.UTF_8);
         Secret login = Secret.of(Base64.getUrlEncoder().encodeToString(json));
         ServiceSpec spec = ServiceSpec.ofImage("web", image).withRegistryAuth(login);
-        assertThat(PullLogin.of(TaskOption.KEEP_UNHEALTHY.addTo(spec)))
-                .isEqualTo(sent ? login : null);
+        assertThat(PullLogin.of(spec.withDialect(Dialect.COMPOSE))).isEqualTo(sent ? login : null);
         assertThat(PullLogin.of(spec)).isEqualTo(login);
     }
 }

@@ -69,7 +69,8 @@ public enum ServiceField {
     SELINUX_RELABEL("selinux_relabel", "volumes.bind.selinux"),
     TASK_OPTIONS("task_options", "behaviour"),
     IMAGE_VOLUMES("image_volumes", "image volume"),
-    INHERITED_PORTS("inherited_ports", "ports kept public");
+    INHERITED_PORTS("inherited_ports", "ports kept public"),
+    DIALECT("dialect");
 
     private final String key;
     private final String label;
@@ -168,6 +169,7 @@ public enum ServiceField {
             case TASK_OPTIONS -> container.taskOptions();
             case IMAGE_VOLUMES -> container.imageVolumes();
             case INHERITED_PORTS -> container.inheritedPorts();
+            case DIALECT -> spec.dialect();
         };
     }
 
@@ -177,6 +179,7 @@ public enum ServiceField {
         ContainerSpec source = from.container();
         return switch (this) {
             case NAME -> to.withName(from.name());
+            case DIALECT -> to.withDialect(from.dialect());
             case LABELS -> to.withLabels(from.labels());
             case MODE -> to.withMode(from.mode());
             case UPDATE -> to.withUpdate(from.update());

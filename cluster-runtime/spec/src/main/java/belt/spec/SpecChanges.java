@@ -21,11 +21,16 @@ public record SpecChanges(
 
     /// Compares normalized specs, and their force-update counters.
     public static SpecChanges between(ServiceSpec before, ServiceSpec after) {
+        // A change of dialect is listed only if the task options do not already show it.
+        ServiceSpec compared =
+                before.container().taskOptions().equals(after.container().taskOptions())
+                        ? before
+                        : before.withDialect(after.dialect());
         // Listing the settings uses reflection, which is slow in a new JVM.
         SpecChanges changes =
                 Settings.normalize(before).equals(Settings.normalize(after))
                         ? of(List.of(), List.of())
-                        : of(Settings.ofService(before), Settings.ofService(after));
+                        : of(Settings.ofService(compared), Settings.ofService(after));
         return new SpecChanges(
                 changes.removed, changes.added, widens(before, after), widens(after, before));
     }

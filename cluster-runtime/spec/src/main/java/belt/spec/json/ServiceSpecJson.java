@@ -26,7 +26,9 @@ public final class ServiceSpecJson {
                 mode(spec.object("Mode")),
                 update(spec.objectIfAny("UpdateConfig")),
                 update(spec.objectIfAny("RollbackConfig")),
-                endpoint(spec.objectIfAny("EndpointSpec")));
+                endpoint(spec.objectIfAny("EndpointSpec")),
+                null,
+                Words.dialect(spec, "Dialect"));
     }
 
     /// Older API versions have the networks next to the task template.
@@ -115,6 +117,9 @@ public final class ServiceSpecJson {
         update(o, "RollbackConfig", spec.rollback());
         if (spec.endpoint() != null) {
             o.object("EndpointSpec", e -> endpointMembers(e, spec.endpoint()));
+        }
+        if (spec.storedDialect() != null) {
+            o.text("Dialect", Words.of(spec.dialect()));
         }
     }
 

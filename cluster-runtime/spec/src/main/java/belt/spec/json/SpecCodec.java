@@ -8,6 +8,7 @@ import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -72,5 +73,13 @@ public final class SpecCodec<T> {
     /// The spec as JSON text, which is the same for equal specs.
     public String toJson(T spec) {
         return Json.compact(encode(spec));
+    }
+
+    /// The text that binds a saved plan to a service. It omits the dialect, which plans saved by 0.3.0 lack; the task options
+    /// of the two dialects always differ.
+    public static String planInput(ServiceSpec spec) {
+        var members = new LinkedHashMap<>(SERVICE.encode(spec));
+        members.remove("Dialect");
+        return Json.compact(members);
     }
 }

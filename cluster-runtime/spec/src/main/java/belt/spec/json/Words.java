@@ -1,6 +1,7 @@
 package belt.spec.json;
 
 import belt.model.Availability;
+import belt.model.Dialect;
 import belt.model.EndpointMode;
 import belt.model.FailureAction;
 import belt.model.Protocol;
@@ -129,6 +130,19 @@ public final class Words {
             default -> {
                 from.rejectRequest(ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
                 yield PublishMode.INGRESS;
+            }
+        };
+    }
+
+    static @Nullable Dialect dialect(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word) {
+            case "" -> null;
+            case "stack" -> Dialect.STACK;
+            case "compose" -> Dialect.COMPOSE;
+            default -> {
+                from.rejectRequest(ApiError.badRequest("invalid Dialect: \"" + word + "\""));
+                yield null;
             }
         };
     }

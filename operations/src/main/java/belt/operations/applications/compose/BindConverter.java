@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.operations.applications.bind.Bind;
@@ -61,7 +62,9 @@ record BindConverter(Compose compose) {
                 continue;
             }
             Path source = Path.of(mount.source());
-            boolean managed = compose.tool() == Tool.COMPOSE && !Mount.isSystemPath(mount.source());
+            boolean managed =
+                    compose.dialect().has(Rule.SHIPPED_BINDS)
+                            && !Mount.isSystemPath(mount.source());
             // ${PWD}/html is as much a part of the project as ./html
             boolean local =
                     declared != null

@@ -4,6 +4,8 @@ import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import belt.model.image.BuildRequest;
 import belt.operations.applications.stack.PullPolicy;
 import java.nio.file.Files;
@@ -193,7 +195,7 @@ final class BuildKeys {
 
     /// Whether a service runs the result of its `build`. With an `image` as well, `docker stack deploy` pulls that. Compose builds it, but
     /// also runs projects that are distributed without their sources.
-    static boolean isBuilt(JsonObject service, Tool tool) {
+    static boolean isBuilt(JsonObject service, Dialect dialect) {
         if (!service.has(KEY)) {
             return false;
         }
@@ -202,7 +204,7 @@ final class BuildKeys {
         }
         JsonObject build = service.object(KEY);
         Path context = Path.of(build.text(build.has(CONTEXT) ? CONTEXT : FOLDER));
-        return tool == Tool.COMPOSE
+        return dialect.has(Rule.BUILD_AND_PULL_POLICY)
                 && !service.text(POLICY).equals("always")
                 && (build.has(MISTAKE)
                         || build.has("dockerfile_inline")
@@ -215,8 +217,8 @@ final class BuildKeys {
     }
 
     /// For a service that is not built.
-    static void ignore(Map<String, Object> service, Tool tool, Findings findings) {
-        (tool == Tool.COMPOSE ? List.of(KEY, PLATFORM) : PENDING)
+    static void ignore(Map<String, Object> service, Dialect dialect, Findings findings) {
+        (dialect.has(Rule.BUILD_AND_PULL_POLICY) ? List.of(KEY, PLATFORM) : PENDING)
                 .stream()
                         .filter(key -> service.remove(key) != null)
                         .forEach(findings.ignored()::add);

@@ -31,7 +31,7 @@ final class BuildReader {
     Map<String, BuildDefinition> read(Map<String, JsonObject> services) {
         var built = new TreeMap<String, JsonObject>();
         services.forEach((name, service) -> {
-            if (BuildKeys.isBuilt(service, compose.tool())) {
+            if (BuildKeys.isBuilt(service, compose.dialect())) {
                 built.put(name, BuildKeys.complete(service, project.findings()));
             }
         });
@@ -40,7 +40,7 @@ final class BuildReader {
             Map<String, Object> keys = Layer.copy(service.members());
             JsonObject build = built.get(name);
             if (build == null) {
-                BuildKeys.ignore(keys, compose.tool(), project.findings());
+                BuildKeys.ignore(keys, compose.dialect(), project.findings());
             } else {
                 BuildKeys.PENDING.forEach(keys::remove);
                 keys.put(BuildKeys.KEY, build.members());

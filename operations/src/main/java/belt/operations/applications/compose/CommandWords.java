@@ -2,6 +2,8 @@ package belt.operations.applications.compose;
 
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,8 +39,8 @@ public final class CommandWords {
                                 "'" + text + "' has an unterminated quote"));
     }
 
-    List<String> as(Tool tool) {
-        return split(tool == Tool.STACK ? withoutComments() : asCompose());
+    List<String> as(Dialect dialect) {
+        return split(dialect.has(Rule.COMMAND_COMMENTS) ? withoutComments() : asCompose());
     }
 
     /// For `docker stack deploy` a `#` that begins a word ends the line.

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.model.Dialect;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 /// @param content the sections that the files have, `services` first
 /// @param places where services, entries of sections, and the names that services use stand: `web`, `/networks/back`, `web/networks/back`
 /// @param notices messages for the operator, a line each
-/// @param tool the tool whose behaviour the application gets
+/// @param dialect the dialect whose behaviour the application gets
 /// @param directory the project directory, to which the files' paths were relative
 /// @param variables looks up a variable in the operator's environment and then in `.env`
 /// @param builds by service
@@ -27,7 +28,7 @@ public record Compose(
         JsonObject content,
         Map<String, String> places,
         List<String> notices,
-        Tool tool,
+        Dialect dialect,
         Path directory,
         Function<String, Optional<String>> variables,
         Map<String, BuildDefinition> builds,
@@ -43,14 +44,15 @@ public record Compose(
             JsonObject content,
             Map<String, String> places,
             List<String> notices,
-            Tool tool,
+            Dialect dialect,
             Path directory,
             Function<String, Optional<String>> variables) {
-        this(content, places, notices, tool, directory, variables, Map.of(), Map.of());
+        this(content, places, notices, dialect, directory, variables, Map.of(), Map.of());
     }
 
     Compose withBuilds(Map<String, BuildDefinition> other) {
-        return new Compose(content, places, notices, tool, directory, variables, other, inactive);
+        return new Compose(
+                content, places, notices, dialect, directory, variables, other, inactive);
     }
 
     /// Whether only builds use a secret, so that the cluster must not store it.
@@ -99,11 +101,12 @@ public record Compose(
     }
 
     Compose withNotices(List<String> others) {
-        return new Compose(content, places, others, tool, directory, variables, builds, inactive);
+        return new Compose(
+                content, places, others, dialect, directory, variables, builds, inactive);
     }
 
     Compose withInactive(Map<String, JsonObject> others) {
-        return new Compose(content, places, notices, tool, directory, variables, builds, others);
+        return new Compose(content, places, notices, dialect, directory, variables, builds, others);
     }
 
     /// The names of the active services in the files.

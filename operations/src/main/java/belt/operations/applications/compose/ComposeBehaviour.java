@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.model.Dialect.Rule;
 import belt.model.RestartCondition;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 record ComposeBehaviour(Namespace names, String key, JsonObject service) {
     /// Returns the spec unchanged for a stack.
     ServiceSpec applyTo(ServiceSpec converted) {
-        if (names.compose().tool() == Tool.STACK) {
+        if (!names.compose().dialect().has(Rule.CONTAINER_LIFECYCLE)) {
             return converted;
         }
         ServiceSpec spec = TaskOption.KEEP_UNHEALTHY.addTo(withRestart(converted));

@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.model.Dialect;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Files;
@@ -108,7 +109,7 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
     }
 
     static Variables variables(Environment environment, Findings findings, List<Path> envFiles) {
-        return new Variables(Tool.COMPOSE, findings, environment::deploymentVariable)
+        return new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable)
                 .withFiles(envFiles);
     }
 

@@ -6,6 +6,8 @@ import belt.core.FileFailure;
 import belt.core.TextFile;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
@@ -62,7 +64,7 @@ public final class ComposeReader {
         var reader = new ComposeReader(files, variables, base, environment);
         Compose stack;
         try {
-            stack = reader.as(Tool.STACK);
+            stack = reader.as(Dialect.STACK);
         } catch (BeltException.InvalidInput e) {
             return reader.findAsCompose().orElseThrow(() -> e);
         }
@@ -81,25 +83,25 @@ public final class ComposeReader {
 
     private Optional<Compose> findAsCompose() {
         try {
-            return Optional.of(as(Tool.COMPOSE));
+            return Optional.of(as(Dialect.COMPOSE));
         } catch (BeltException.InvalidInput _) {
             return Optional.empty();
         }
     }
 
-    Compose as(Tool tool) {
+    Compose as(Dialect dialect) {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
         Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
         var findings = Findings.none();
-        var outside = new Variables(tool, findings, environment::deploymentVariable);
+        var outside = new Variables(dialect, findings, environment::deploymentVariable);
         Project project =
-                new Project(tool, folder, outside, findings).within(folder, variableFiles);
-        return read(project, Tool.STACK, List.of());
+                new Project(dialect, folder, outside, findings).within(folder, variableFiles);
+        return read(project, Dialect.STACK, List.of());
     }
 
-    /// @param behaviour see {@link Compose#tool}
+    /// @param behaviour see {@link Compose#dialect}
     /// @param targets services whose profiles are enabled
-    Compose read(Project project, Tool behaviour, List<String> targets) {
+    Compose read(Project project, Dialect behaviour, List<String> targets) {
         var layers = new ArrayList<Layer>();
         for (String file : files) {
             layers.addAll(new LayerReader().read(project, file, documents(file)));
@@ -130,8 +132,8 @@ public final class ComposeReader {
     }
 
     private Compose finished(
-            Project project, Map<String, Object> merged, Tool behaviour, List<String> targets) {
-        boolean stack = behaviour == Tool.STACK;
+            Project project, Map<String, Object> merged, Dialect behaviour, List<String> targets) {
+        boolean stack = behaviour.has(Rule.SWARM_KEYS_ONLY);
         Findings findings = project.findings();
         var content = JsonObject.of(Sections.checked(merged, findings));
         var compose =
@@ -152,7 +154,7 @@ public final class ComposeReader {
         services.entrySet()
                 .removeIf(each ->
                         LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
-        if (!stack) {
+        if (behaviour.has(Rule.JOBS_FROM_DEPENDENCIES)) {
             DependsOn.makeJobs(services);
         }
         Map<String, JsonObject> inactive = withoutProfiles(project.variables(), services, targets);

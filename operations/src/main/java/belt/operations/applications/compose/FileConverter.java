@@ -7,6 +7,7 @@ import belt.core.Bytes;
 import belt.core.FileFailure;
 import belt.core.Words;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.operations.workspace.file.FileProblem;
@@ -37,7 +38,7 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                     .withDetail("use file, environment or external instead");
         }
         byte[] content = content(place, key, file);
-        if (content.length == 0 && names.compose().tool() == Tool.COMPOSE) {
+        if (content.length == 0 && names.compose().dialect().has(Rule.LENIENT_FILES)) {
             notices.accept(
                     kind
                             + " "

@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.model.Dialect.Rule;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class KeySupport {
         enabled.forEach(
                 (name, keys) -> services.put(name, LocatedService.extract(name, keys, report)));
         for (LocatedService service : services.values()) {
-            if (compose.tool() == Tool.COMPOSE) {
+            if (!compose.dialect().has(Rule.SWARM_KEYS_ONLY)) {
                 ComposeOnlyKeys.check(service);
                 checkConvertible(service);
             } else {

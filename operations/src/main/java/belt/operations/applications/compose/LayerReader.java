@@ -4,6 +4,8 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Files;
@@ -63,7 +65,7 @@ final class LayerReader {
             Map<String, Object> included = new HashMap<>();
             for (YamlNode each : include == null ? List.<YamlNode>of() : include.elements()) {
                 Map<String, Object> content = included(project, each);
-                included = new Merging(Tool.COMPOSE, project).files(included, content);
+                included = new Merging(Dialect.COMPOSE, project).files(included, content);
             }
             if (!included.isEmpty()) {
                 // a service that extends another takes in its included namesake itself
@@ -108,7 +110,7 @@ final class LayerReader {
                         .add(ExtensionKeys.KEY + " outside of services and volumes");
             }
             Map<String, YamlNode> top = root.entriesBesides("x-", TOP);
-            if (project.tool() == Tool.COMPOSE
+            if (project.dialect().has(Rule.NULL_CLEARS_COMMAND)
                     && top.get(SERVICES) instanceof YamlNode.Mapping services) {
                 cleared.addAll(nullCommands(services));
             }
@@ -203,7 +205,8 @@ final class LayerReader {
             content.put(
                     "name",
                     name(
-                            document.project().tool() == Tool.COMPOSE && !name.text().matches(NAME)
+                            document.project().dialect().has(Rule.NORMALIZED_NAME)
+                                            && !name.text().matches(NAME)
                                     ? ComposeFiles.normalize(name.text())
                                     : name.text(),
                             name));
@@ -239,7 +242,7 @@ final class LayerReader {
             enter(document.label() + " " + name, parent);
             try {
                 base =
-                        new Merging(Tool.COMPOSE, document.project())
+                        new Merging(Dialect.COMPOSE, document.project())
                                 .service(
                                         extended(document, parent),
                                         includedService(document, name));
@@ -252,7 +255,7 @@ final class LayerReader {
         return base.isEmpty()
                 ? own
                 : withoutRepeats(
-                        new Merging(Tool.COMPOSE, document.project())
+                        new Merging(Dialect.COMPOSE, document.project())
                                 .service(new Layer(base, List.of()).without(tags).content(), own));
     }
 
@@ -305,7 +308,7 @@ final class LayerReader {
         }
         return part == null
                 ? included
-                : new Merging(Tool.COMPOSE, source.project())
+                : new Merging(Dialect.COMPOSE, source.project())
                         .service(included, service(source, name, part));
     }
 
@@ -338,7 +341,7 @@ final class LayerReader {
         }
         Map<String, Object> content =
                 Layer.copy(
-                        new Merging(Tool.COMPOSE, project)
+                        new Merging(Dialect.COMPOSE, project)
                                 .merged(layers, new ServiceMeaning(project)::withOwnValues));
         content.remove("name");
         return content;

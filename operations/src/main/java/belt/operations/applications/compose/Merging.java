@@ -1,5 +1,7 @@
 package belt.operations.applications.compose;
 
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// Lays one compose file over another. Keys are merged one by one and lists are joined, except where {@link #both} says otherwise. A
 /// rule holds for a whole path, since a label or a network may have any name.
-record Merging(Tool tool, Project project) {
+record Merging(Dialect dialect, Project project) {
     private static final String SERVICES = "services";
 
     /// `docker stack deploy` takes these values in a later file for none, except at the paths of {@link #REPLACED}.
@@ -25,14 +27,14 @@ record Merging(Tool tool, Project project) {
                     "(environment|labels|sysctls|logging.options|deploy.labels|deploy.restart_policy)\\..*|deploy.replicas|.*parallelism|healthcheck.retries");
 
     Merging(Project project) {
-        this(project.tool(), project);
+        this(project.dialect(), project);
     }
 
     /// `docker stack deploy` finds out what each file means and then merges; `docker compose` does it the other way round.
     Map<String, Object> layers(List<Layer> layers) {
         var meaning = new ServiceMeaning(project);
         Map<String, Object> merged =
-                tool == Tool.STACK
+                dialect.has(Rule.VERSION_3_MERGE)
                         ? merged(layers, meaning::of)
                         : eachService(
                                 merged(layers, service -> service),
@@ -85,12 +87,12 @@ record Merging(Tool tool, Project project) {
         if (section.equals(SERVICES)) {
             return service(Layer.copy(base), Layer.copy(over));
         }
-        return tool == Tool.STACK ? over : maps(section + "/", base, over);
+        return dialect.has(Rule.VERSION_3_MERGE) ? over : maps(section + "/", base, over);
     }
 
     Map<String, Object> service(Map<String, Object> base, Map<String, Object> over) {
         Map<String, Object> merged = maps("", base, over);
-        if (tool == Tool.COMPOSE) {
+        if (!dialect.has(Rule.VERSION_3_MERGE)) {
             return merged;
         }
         // the cluster would replace tasks if mounts changed their order
@@ -131,7 +133,7 @@ record Merging(Tool tool, Project project) {
     }
 
     private Object both(String path, Object base, Object over) {
-        boolean stack = tool == Tool.STACK;
+        boolean stack = dialect.has(Rule.VERSION_3_MERGE);
         if (stack && path.equals("logging") && base.equals(Map.of())) {
             project.findings().unlikeStack().add("logging over an empty one");
         }

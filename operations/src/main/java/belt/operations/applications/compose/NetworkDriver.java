@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.model.Dialect.Rule;
 import belt.model.NetworkSpec;
 import java.util.Set;
 
@@ -15,7 +16,7 @@ record NetworkDriver(Compose compose, String key, KeyReport report) {
     void resolve() {
         JsonObject network = compose.content().object("networks", key);
         String driver = network.text("driver");
-        boolean project = compose.tool() == Tool.COMPOSE;
+        boolean project = compose.dialect().has(Rule.BRIDGE_BY_DEFAULT);
         if (driver.equals("bridge")
                 || (project && (driver.isEmpty() || driver.equals("default")))) {
             compose.content().remove("networks", key, "driver");

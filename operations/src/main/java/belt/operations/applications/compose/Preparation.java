@@ -7,6 +7,7 @@ import belt.core.yaml.YamlNode.Pair;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlNode.Sequence;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect.Rule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -145,10 +146,12 @@ final class Preparation {
 
     /// Errors do not repeat the text itself: it may hold a password.
     private Scalar scalar(Scalar scalar) {
-        if (project.tool() == Tool.COMPOSE && scalar.plain() && SWITCHES.contains(scalar.text())) {
+        if (project.dialect().has(Rule.NORMALIZED_SCALARS)
+                && scalar.plain()
+                && SWITCHES.contains(scalar.text())) {
             return scalar.quoted(scalar.text().toLowerCase(Locale.ROOT));
         }
-        if (project.tool() == Tool.COMPOSE
+        if (project.dialect().has(Rule.NORMALIZED_SCALARS)
                 && scalar.plain()
                 && TIME.matcher(scalar.text()).matches()) {
             return scalar.quoted(goTime(scalar.text()));

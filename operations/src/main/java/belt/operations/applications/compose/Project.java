@@ -1,6 +1,8 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,18 +10,18 @@ import java.util.List;
 /// What files that are read together have in common. An included file is a project of its own.
 ///
 /// @param folder what paths in them are relative to
-record Project(Tool tool, Path folder, Variables variables, Findings findings) {
+record Project(Dialect dialect, Path folder, Variables variables, Findings findings) {
     /// A project in a folder, whose variables are these and those of some files.
     ///
     /// @param files the last of them wins; none stands for the folder's `.env`, if there is one
     Project within(Path other, List<Path> files) {
         Path usual = other.resolve(".env");
         List<Path> read = files.isEmpty() && Files.isRegularFile(usual) ? List.of(usual) : files;
-        return new Project(tool, other, variables.withFiles(read), findings);
+        return new Project(dialect, other, variables.withFiles(read), findings);
     }
 
     Project at(Path other) {
-        return new Project(tool, other, variables, findings);
+        return new Project(dialect, other, variables, findings);
     }
 
     /// A path of a file as an absolute one.
@@ -37,7 +39,7 @@ record Project(Tool tool, Path folder, Variables variables, Findings findings) {
                                         ComposeProblem.VARIABLE,
                                         "the path " + path + " needs the variable HOME"));
         return Path.of(
-                        tool == Tool.STACK
+                        dialect.has(Rule.TILDE_PREFIX)
                                 ? home + path.substring(1)
                                 : home + "/" + path.substring(1))
                 .normalize();

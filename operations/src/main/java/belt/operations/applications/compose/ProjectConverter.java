@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
@@ -53,7 +54,7 @@ public final class ProjectConverter {
                         environment.xdg("XDG_CACHE_HOME", ".cache").resolve("digests"),
                         environment.clock());
         this.sources =
-                compose.tool() == Tool.COMPOSE
+                compose.dialect().has(Rule.PORTABLE_BUILD_DIGESTS)
                         ? new ProjectBuilds(
                                 stack, compose.builds(), cache, Checkout.of(compose.directory()))
                         : new ProjectBuilds(stack, compose.builds(), null, Checkout.STANDARD);
@@ -116,7 +117,7 @@ public final class ProjectConverter {
     }
 
     private void addFile(FileConverter converter, String key, JsonObject file) {
-        if (compose.tool() == Tool.COMPOSE && !converter.isUsed(key)) {
+        if (compose.dialect().has(Rule.LENIENT_FILES) && !converter.isUsed(key)) {
             return;
         }
         if (converter.kind() == FileKind.SECRET && compose.isBuildSecret(key)) {
@@ -154,7 +155,7 @@ public final class ProjectConverter {
             builds.put(name, ServiceBuild.of(spec, source));
         }
 
-        if (compose.tool() == Tool.COMPOSE
+        if (compose.dialect().has(Rule.SINGLE_HOST_WARNINGS)
                 && !spec.global()
                 && spec.container().mounts().stream()
                         .anyMatch(mount -> mount.source().endsWith("/docker.sock"))) {

@@ -3,6 +3,7 @@ package belt.operations.applications.compose;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
+import belt.model.Dialect;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.StateProblem;
@@ -37,7 +38,8 @@ public final class ProjectReader {
         var findings = Findings.none();
         Variables variables = ComposeFiles.variables(environment, findings, files.envFiles());
         var preparation =
-                new Preparation(new Project(Tool.COMPOSE, files.directory(), variables, findings));
+                new Preparation(
+                        new Project(Dialect.COMPOSE, files.directory(), variables, findings));
         return variables
                 .find(NAME_VARIABLE)
                 .filter(name -> !name.isEmpty())
@@ -78,8 +80,8 @@ public final class ProjectReader {
                         environment.with(NAME_VARIABLE, name), findings, files.envFiles());
         Compose compose =
                 reader.read(
-                        new Project(Tool.COMPOSE, files.directory(), variables, findings),
-                        Tool.COMPOSE,
+                        new Project(Dialect.COMPOSE, files.directory(), variables, findings),
+                        Dialect.COMPOSE,
                         targets);
         compose.content().put(name, "name");
         targets.forEach(target -> requireService(name, compose.services(), target));

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.model.Dialect.Rule;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.FailureAction;
@@ -48,7 +49,9 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                         mode(deploy),
                         rolling(deploy, "update_config"),
                         rolling(deploy, "rollback_config"),
-                        endpoint(deploy));
+                        endpoint(deploy),
+                        null,
+                        names.compose().dialect());
         try {
             spec.checkAutoscale();
         } catch (IllegalArgumentException e) {
@@ -88,7 +91,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
         Dependency.Condition given =
                 Values.constant(entry, "condition", Dependency.Condition.SERVICE_STARTED);
         return given == Dependency.Condition.SERVICE_STARTED
-                        && names.compose().tool() == Tool.COMPOSE
+                        && names.compose().dialect().has(Rule.STARTED_WITHOUT_HEALTH)
                 ? Dependency.Condition.SERVICE_UP
                 : given;
     }
@@ -169,7 +172,8 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
         var aliases = new ArrayList<>(given.texts("aliases"));
         if (!NODE_NETWORKS.contains(target)) {
             aliases.add(key);
-            if (names.compose().tool() == Tool.COMPOSE && !service.has("container_name")) {
+            if (names.compose().dialect().has(Rule.CONTAINER_ALIAS)
+                    && !service.has("container_name")) {
                 // Compose gives this name to the first container.
                 aliases.add(names.stack() + "-" + key + "-1");
             }

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.core.BeltException;
 import belt.core.yaml.Place;
+import belt.model.Dialect.Rule;
 import belt.operations.workspace.file.FileProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ record ServiceMeaning(Project project) {
         environment(service);
         for (String key : List.of("command", "entrypoint")) {
             if (service.get(key) instanceof CommandWords line) {
-                service.put(key, line.as(project.tool()));
+                service.put(key, line.as(project.dialect()));
             }
         }
         olderLimits(service);
@@ -84,13 +85,13 @@ record ServiceMeaning(Project project) {
                     .wrong(FileProblem.UNREADABLE, "the env_file " + path + " does not exist");
         }
         boolean raw = file.containsKey("format");
-        if (project.tool() == Tool.COMPOSE && !raw) {
+        if (project.dialect().has(Rule.DOTENV_SYNTAX) && !raw) {
             return DotEnv.read(path, known, earlier);
         }
         try {
             return asDocker(
                     path,
-                    project.tool() == Tool.COMPOSE
+                    project.dialect().has(Rule.DOTENV_SYNTAX)
                             ? known.orElse(name -> Optional.ofNullable((String) earlier.get(name)))
                             : project.variables());
         } catch (BeltException.InvalidInput e) {
@@ -123,7 +124,8 @@ record ServiceMeaning(Project project) {
 
     /// For `docker stack deploy` an empty value is none.
     private @Nullable Object own(String name, @Nullable Object value) {
-        return value == null || value.equals("") && project.tool() == Tool.STACK
+        return value == null
+                        || value.equals("") && project.dialect().has(Rule.EMPTY_VARIABLE_INHERITS)
                 ? project.variables().find(name).orElse((String) value)
                 : value;
     }

@@ -2,6 +2,7 @@ package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import belt.core.yaml.YamlNode;
+import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.spec.ServiceField;
 import java.nio.file.Path;
@@ -33,13 +34,13 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
         var findings = Findings.none();
         var project =
                 new Project(
-                        Tool.STACK,
+                        Dialect.STACK,
                         folder,
-                        new Variables(Tool.STACK, findings, _ -> Optional.empty()),
+                        new Variables(Dialect.STACK, findings, _ -> Optional.empty()),
                         findings);
         var meaning = new ServiceMeaning(project);
         Map<String, Object> read = new ServiceReader(project).read(name, part);
-        BuildKeys.ignore(read, Tool.STACK, findings);
+        BuildKeys.ignore(read, Dialect.STACK, findings);
         JsonObject service = JsonObject.of(meaning.finished(meaning.of(read)));
         ComposeOnlyKeys.remove(LocatedService.extract(name, service, new KeyReport()), findings);
         if (service.text("restart").equals("no")) {
@@ -58,7 +59,7 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
                                 JsonObject.empty(),
                                 findings.places(),
                                 List.of(),
-                                Tool.STACK,
+                                Dialect.STACK,
                                 folder,
                                 project.variables()::find));
         ServiceSpec spec = new ServiceConverter(names, name, service).convert();

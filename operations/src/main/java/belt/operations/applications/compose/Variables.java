@@ -1,6 +1,8 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.model.Dialect;
+import belt.model.Dialect.Rule;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,12 +25,12 @@ final class Variables {
     /// anywhere.
     private static final Pattern AMBIGUOUS = Pattern.compile("(?s).*\\$.*|[-?].*:-.*|:?\\?.*-.*");
 
-    private final Tool tool;
+    private final Dialect dialect;
     private final Findings findings;
     private final Function<String, Optional<String>> values;
 
-    Variables(Tool tool, Findings findings, Function<String, Optional<String>> values) {
-        this.tool = tool;
+    Variables(Dialect dialect, Findings findings, Function<String, Optional<String>> values) {
+        this.dialect = dialect;
         this.findings = findings;
         this.values = values;
     }
@@ -39,7 +41,7 @@ final class Variables {
 
     /// These, and behind them others, which may change.
     Variables orElse(Function<String, Optional<String>> others) {
-        return new Variables(tool, findings, name -> find(name).or(() -> others.apply(name)));
+        return new Variables(dialect, findings, name -> find(name).or(() -> others.apply(name)));
     }
 
     /// These, and behind them those of files such as `.env`, the last of which wins.
@@ -59,7 +61,7 @@ final class Variables {
     /// The same for the values of a file such as `.env`, which only `docker compose` reads.
     Variables inFile() {
         return new Variables(
-                Tool.COMPOSE,
+                Dialect.COMPOSE,
                 new Findings(Map.of(), Set.of(), findings.unset(), new HashSet<>()),
                 values);
     }
@@ -146,7 +148,7 @@ final class Variables {
     /// Where the brace that was opened in front of this place closes. Braces of nested variables are skipped. `docker compose` skips
     /// other pairs too, counts `{{` as one, and takes the last brace if they do not add up.
     private int closing(String text, int from) {
-        boolean compose = tool == Tool.COMPOSE;
+        boolean compose = dialect.has(Rule.NESTED_BRACES);
         int depth = 1;
         for (int at = from; at < text.length(); at++) {
             if (text.charAt(at) == '}' && --depth == 0) {

@@ -3,8 +3,8 @@ package belt.operations.applications.project;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.model.Dialect;
 import belt.model.ServiceVolumes;
-import belt.model.TaskOption;
 import belt.operations.applications.compose.ComposeProblem;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackSpec;
@@ -26,7 +26,7 @@ public final class FormerStack {
             String other = service.labels().get(StackLabel.NAME);
             if (other != null
                     && !new ServiceVolumes(service.spec()).mounts().isEmpty()
-                    && !TaskOption.followsCompose(service.spec())
+                    && service.spec().dialect() == Dialect.STACK
                     && hasServicesOf(project, other, live)) {
                 throw conflict(project.name(), other);
             }

@@ -120,7 +120,9 @@ public record OneOff(
                         new ServiceMode.ReplicatedJob(1, 1),
                         null,
                         null,
-                        ports ? service.endpoint() : null);
+                        ports ? service.endpoint() : null,
+                        null,
+                        service.dialect());
         if (!ports) {
             job = job.withPrivatePorts(List.of());
         }

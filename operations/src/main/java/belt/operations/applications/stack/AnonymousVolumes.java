@@ -2,10 +2,10 @@ package belt.operations.applications.stack;
 
 import belt.core.ClaimLabel;
 import belt.core.StackLabel;
+import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import belt.model.TaskOption;
 import belt.model.image.ImageName;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class AnonymousVolumes {
     static StackSpec assumeDeployed(StackSpec stack, LiveStack live) {
         return stack.mapServices(spec ->
                 live.service(spec.name())
-                        .filter(_ -> TaskOption.followsCompose(spec))
+                        .filter(_ -> spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES))
                         .map(service ->
                                 withImageVolumes(spec, service.spec().container().imageVolumes()))
                         .orElse(spec));
@@ -57,7 +57,7 @@ public final class AnonymousVolumes {
 
     /// Whether that assumption is certain to hold for an update.
     static boolean areKnown(ServiceSpec live, ServiceSpec wanted) {
-        return TaskOption.followsCompose(live)
+        return live.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES)
                 && ImageName.pinned(wanted.image())
                 && live.image().equals(wanted.image())
                 && targets(wanted.container().mounts())

@@ -2,10 +2,10 @@ package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
 import belt.core.ShellWords;
+import belt.model.Dialect.Rule;
 import belt.model.PortConfig;
 import belt.model.PrivatePort;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +62,8 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
                                             .map(ServiceSpec::ports)
                                             .orElse(List.of()));
                     exposure.warnings().forEach(out::warnOnce);
-                    return TaskOption.followsCompose(wanted) && !exposure.stillPublic().isEmpty()
+                    return wanted.dialect().has(Rule.HOST_ADDRESS_CLOSES_PORT)
+                                    && !exposure.stillPublic().isEmpty()
                             ? exposure.spec()
                                     .changeContainer(container -> container.inheritedPorts(true))
                             : exposure.spec();
@@ -71,7 +72,8 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
 
     /// A Compose project has always honoured host addresses, so an address that appears in its file is a request to close the port.
     private static boolean mayHaveWidenedPorts(ServiceSpec live) {
-        return !TaskOption.followsCompose(live) || live.container().inheritedPorts();
+        return !live.dialect().has(Rule.HOST_ADDRESS_CLOSES_PORT)
+                || live.container().inheritedPorts();
     }
 
     /// Where the result differs from what the file means on a single machine.

@@ -1,10 +1,10 @@
 package belt.operations.applications.stack;
 
+import belt.model.Dialect.Rule;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.PublishMode;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
@@ -20,7 +20,8 @@ public record ProjectPorts(StackSpec stack, LiveStack live, Reporter out) {
         StackSpec resolved =
                 stack.mapServices(spec -> closeIfInternal(spec, this::isInternal, out::warnOnce));
         resolved.services().values().stream()
-                .filter(spec -> TaskOption.followsCompose(spec) && usesHostNetwork(spec))
+                .filter(spec ->
+                        spec.dialect().has(Rule.SINGLE_HOST_WARNINGS) && usesHostNetwork(spec))
                 .forEach(client -> warnIfSeparable(client, resolved));
         return resolved;
     }
@@ -29,7 +30,7 @@ public record ProjectPorts(StackSpec stack, LiveStack live, Reporter out) {
     public static ServiceSpec closeIfInternal(
             ServiceSpec spec, Predicate<String> internal, Consumer<String> notices) {
         List<NetworkAttachmentConfig> networks = spec.task().networks();
-        if (!TaskOption.followsCompose(spec)
+        if (!spec.dialect().has(Rule.INTERNAL_NETWORKS_CLOSE_PORTS)
                 || (spec.ports().isEmpty() && spec.privatePorts().isEmpty())
                 || networks.isEmpty()
                 || !networks.stream().allMatch(each -> internal.test(each.target()))) {

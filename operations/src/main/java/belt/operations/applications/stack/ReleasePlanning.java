@@ -4,8 +4,8 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.TaskSamples;
+import belt.model.Dialect.Rule;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.Dependency;
@@ -68,7 +68,8 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                                         || step instanceof StackStep.ResolveReferences)
                         .count();
         steps.add((int) preparations, step());
-        if (stack.services().values().stream().anyMatch(TaskOption::followsCompose)) {
+        if (stack.services().values().stream()
+                .anyMatch(spec -> spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES))) {
             steps.add(
                     (int) preparations,
                     new StackStep.InspectImages(

@@ -3,10 +3,10 @@ package belt.operations.applications.stack;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.model.Dialect.Rule;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.model.TaskSpec;
 import belt.model.schedule.Schedule;
 import java.util.ArrayList;
@@ -156,7 +156,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
 
     /// A service cannot change its mode, and these become jobs although the file specifies no mode.
     private boolean isReplaced(ServiceSummary before, ServiceSpec spec) {
-        if (TaskOption.followsCompose(spec)) {
+        if (spec.dialect().has(Rule.JOBS_FROM_DEPENDENCIES)) {
             return before.isJob() != spec.job(); // in a Compose project, depends_on decides it
         }
         return !before.isJob()

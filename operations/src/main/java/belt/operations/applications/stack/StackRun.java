@@ -6,9 +6,9 @@ import belt.client.TaskGroup;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.StopRequest;
+import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.access.api.Apis;
@@ -139,7 +139,7 @@ public final class StackRun {
             ServiceSpec spec = step.deployed().map(each -> withDigest(each, "")).orElse(null);
             if (spec == null
                     || spec.exec()
-                    || !TaskOption.followsCompose(spec)
+                    || !spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES)
                     || (spec.labels().containsKey(StackSpec.ONE_OFF_LABEL)
                             && !notPulled.contains(spec.name()))) {
                 continue;

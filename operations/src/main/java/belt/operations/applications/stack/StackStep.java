@@ -42,7 +42,7 @@ public sealed interface StackStep extends Step<StackRun> {
 
     /// What this step sends to the cluster, as text that is the same in every process; empty if the plan shows all of it.
     default String input() {
-        return deployed().map(SpecCodec.SERVICE::toJson).orElse("");
+        return deployed().map(SpecCodec::planInput).orElse("");
     }
 
     /// Adds this step's effect on tasks and claims to a forecast.

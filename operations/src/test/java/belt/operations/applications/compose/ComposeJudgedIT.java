@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.model.Dialect;
 import belt.operations.applications.stack.DockerRecorder;
 import belt.operations.applications.stack.Requests;
 import belt.operations.workspace.invocation.Environment;
@@ -82,9 +83,9 @@ class ComposeJudgedIT {
                             List.of(Path.of("/dev/null")),
                             folder,
                             SilentEnvironment.of(folder, Map.of(), ""));
-            read(folder, "compose", () -> reader.as(Tool.COMPOSE))
+            read(folder, "compose", () -> reader.as(Dialect.COMPOSE))
                     .ifPresent(ours ->
-                            read(folder, "compose's output", () -> canonical.as(Tool.COMPOSE))
+                            read(folder, "compose's output", () -> canonical.as(Dialect.COMPOSE))
                                     .ifPresent(theirs ->
                                             compare(
                                                     folder,
@@ -98,7 +99,7 @@ class ComposeJudgedIT {
         }
         deployed(folder)
                 .ifPresent(theirs ->
-                        read(folder, "stack", () -> reader.as(Tool.STACK))
+                        read(folder, "stack", () -> reader.as(Dialect.STACK))
                                 .ifPresent(ours -> {
                                     if (hasPrivatePorts(ours)
                                             || ours.notices().stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.json.Json;
+import belt.model.Dialect;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -302,9 +303,9 @@ class ComposeReaderTest {
         Files.writeString(folder.resolve("Dockerfile"), "FROM scratch");
         JsonObject service =
                 JsonObject.empty().put("a", "image").put(folder.toString(), "build", "context");
-        assertThat(BuildKeys.isBuilt(service, Tool.STACK)).isFalse();
-        assertThat(BuildKeys.isBuilt(service, Tool.COMPOSE)).isTrue();
-        assertThat(BuildKeys.isBuilt(service.put("absent", "build", "dockerfile"), Tool.COMPOSE))
+        assertThat(BuildKeys.isBuilt(service, Dialect.STACK)).isFalse();
+        assertThat(BuildKeys.isBuilt(service, Dialect.COMPOSE)).isTrue();
+        assertThat(BuildKeys.isBuilt(service.put("absent", "build", "dockerfile"), Dialect.COMPOSE))
                 .isFalse();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.model.Dialect;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.applications.stack.StackSpec;
@@ -39,18 +40,18 @@ class KeySupportTest {
 
     @TempDir private Path folder;
 
-    private Compose read(Tool tool, String text) throws IOException {
+    private Compose read(Dialect dialect, String text) throws IOException {
         Files.writeString(folder.resolve("compose.yaml"), text);
         Environment environment = SilentEnvironment.of(folder, Map.of(), "");
         var findings = Findings.none();
         var project =
                 new Project(
-                        tool,
+                        dialect,
                         folder,
-                        new Variables(tool, findings, _ -> Optional.empty()),
+                        new Variables(dialect, findings, _ -> Optional.empty()),
                         findings);
         return new ComposeReader(List.of("compose.yaml"), List.of(), folder, environment)
-                .read(project, tool, List.of());
+                .read(project, dialect, List.of());
     }
 
     private StackSpec convert(Compose compose) {
@@ -61,8 +62,8 @@ class KeySupportTest {
         return Objects.requireNonNull(convert(compose).services().get("app_" + name));
     }
 
-    private List<Object> effect(Tool tool, String line) throws IOException {
-        StackSpec stack = convert(read(tool, FILE.formatted(line)));
+    private List<Object> effect(Dialect dialect, String line) throws IOException {
+        StackSpec stack = convert(read(dialect, FILE.formatted(line)));
         return List.of(stack.services(), stack.source().dependencies(), stack.source().pulls());
     }
 
@@ -82,16 +83,18 @@ class KeySupportTest {
         String text = FILE.formatted(line);
         switch (outcome) {
             case "honoured" ->
-                    assertThat(effect(Tool.COMPOSE, line)).isNotEqualTo(effect(Tool.COMPOSE, ""));
+                    assertThat(effect(Dialect.COMPOSE, line))
+                            .isNotEqualTo(effect(Dialect.COMPOSE, ""));
             case "redundant" ->
-                    assertThat(effect(Tool.COMPOSE, line)).isEqualTo(effect(Tool.COMPOSE, ""));
+                    assertThat(effect(Dialect.COMPOSE, line))
+                            .isEqualTo(effect(Dialect.COMPOSE, ""));
             case "ignored" ->
-                    assertThat(read(Tool.COMPOSE, text).notices())
+                    assertThat(read(Dialect.COMPOSE, text).notices())
                             .anySatisfy(notice ->
                                     assertThat(notice)
                                             .contains("compose.yaml:4:", key, "is ignored"));
             default ->
-                    assertThatThrownBy(() -> read(Tool.COMPOSE, text))
+                    assertThatThrownBy(() -> read(Dialect.COMPOSE, text))
                             .hasMessageContainingAll("compose.yaml:4:", key, "is not supported");
         }
     }
@@ -111,20 +114,20 @@ class KeySupportTest {
                         "network_mode: service:db",
                         "security_opt: [a=b]",
                         "platform: linux/amd64")) {
-            assertThat(effect(Tool.STACK, line)).isEqualTo(effect(Tool.STACK, ""));
-            assertThat(read(Tool.STACK, FILE.formatted(line)).notices().toString())
+            assertThat(effect(Dialect.STACK, line)).isEqualTo(effect(Dialect.STACK, ""));
+            assertThat(read(Dialect.STACK, FILE.formatted(line)).notices().toString())
                     .contains(line.substring(0, line.indexOf(':')));
         }
-        assertThat(effect(Tool.STACK, "volumes: ['/a:/a:Z']"))
-                .isEqualTo(effect(Tool.STACK, "volumes: ['/a:/a']"));
+        assertThat(effect(Dialect.STACK, "volumes: ['/a:/a:Z']"))
+                .isEqualTo(effect(Dialect.STACK, "volumes: ['/a:/a']"));
     }
 
     @Test
     void bridgesAndInheritedVolumesWorkWithBothTools() throws IOException {
-        for (Tool tool : Tool.values()) {
+        for (Dialect dialect : Dialect.values()) {
             Compose compose =
                     read(
-                            tool,
+                            dialect,
                             FILE.formatted("networks: [back]\n    volumes_from: ['db:ro']")
                                     + "---\n");
 
@@ -144,7 +147,7 @@ class KeySupportTest {
     void containerNamesAndLinksBecomeAliases() throws IOException {
         Compose compose =
                 read(
-                        Tool.COMPOSE,
+                        Dialect.COMPOSE,
                         FILE.formatted("container_name: front\n    links: ['db:mysql']"));
 
         assertThat(service(compose, "web").task().networks().getFirst().aliases())
@@ -159,7 +162,7 @@ class KeySupportTest {
     void thePlanHighlightsHostAccess() throws IOException {
         Compose compose =
                 read(
-                        Tool.COMPOSE,
+                        Dialect.COMPOSE,
                         FILE.formatted(
                                 "privileged: true\n    security_opt: ['seccomp:unconfined']"));
 
@@ -183,7 +186,7 @@ class KeySupportTest {
                       com.docker.network.bridge.host_binding_ipv4: 127.0.0.1
                 """;
 
-        assertThatThrownBy(() -> read(Tool.COMPOSE, text))
+        assertThatThrownBy(() -> read(Dialect.COMPOSE, text))
                 .hasMessageContainingAll("compose.yaml:2:", "web.pid")
                 .isInstanceOfSatisfying(
                         BeltException.class,

@@ -39,6 +39,11 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                                                         task.object("ContainerSpec"),
                                                         stored.container(),
                                                         sent.container())));
+        if (!body.has("Dialect")
+                && !completed.container().taskOptions().equals(sent.container().taskOptions())) {
+            // The dialect is preserved together with the task options that implement it.
+            completed = completed.withDialect(stored.dialect());
+        }
         if (ClientKind.of(exchange) == ClientKind.OLDER_BELT) {
             // It sends a private port of a compose file as a public one, which then fails
             // validation.
