@@ -19,7 +19,7 @@ public record RelocationGuard(Call call, Relocation relocation) {
             if (call.planning()) {
                 call.out().plan(each);
             } else {
-                call.out().warn(each.kind() + " " + each.name() + ": " + each.detail());
+                call.out().warn(each.kind() + " " + each.name() + ": " + each.detail().text());
             }
         }
         relocation.reassignments().stream()

@@ -171,15 +171,15 @@ public final class Out implements Reporter {
                 .column("ACTION", each -> each.action().word())
                 .column("WHAT", PlannedChange::kind)
                 .column("NAME", PlannedChange::name)
-                .column("DETAIL", PlannedChange::detail)
+                .column("DETAIL", each -> each.detail().text())
                 .data(each -> {
                     var data = new LinkedHashMap<String, Object>();
                     data.put("action", each.action().word());
                     data.put("what", each.kind());
                     data.put("name", each.name());
-                    data.put("detail", each.detail());
+                    data.put("detail", each.detail().text());
                     if (!each.fields().isEmpty()) {
-                        data.put("differences", each.fields());
+                        data.put("differences", each.fieldLines());
                     }
                     return data;
                 });

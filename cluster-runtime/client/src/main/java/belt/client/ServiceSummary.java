@@ -1,6 +1,5 @@
 package belt.client;
 
-import belt.core.Words;
 import belt.model.NetworkAttachment;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -120,25 +119,6 @@ public record ServiceSummary(
     /// Whether its tasks are too many to be read at once.
     public boolean isLarge() {
         return estimatedTasks() > MAX_LISTED_TASKS;
-    }
-
-    /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
-    public static String describeMode(ServiceSpec spec) {
-        String cron = spec.labels().get(Schedule.CRON);
-        if (cron != null) {
-            return (spec.mode().isPerNode() ? "a job on every node" : "a job")
-                    + " with the schedule "
-                    + cron;
-        }
-        if (spec.mode().isPerNode()) {
-            return spec.global() ? "one on every node" : "a job, once on every node";
-        }
-        if (spec.mode() instanceof ServiceMode.ReplicatedJob job) {
-            return "a job, " + Words.count((int) job.totalCompletions(), "run");
-        }
-        return spec.autoscale()
-                .map(scale -> scale.range() + " replicas by load")
-                .orElseGet(() -> Words.count((int) spec.replicas(), "replica"));
     }
 
     /// The spec that a rollback restores.

@@ -6,6 +6,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -110,11 +111,14 @@ public record ClusterComparer(
                         PlannedChange.update(
                                         "service",
                                         name,
-                                        "wait: "
-                                                + service.running()
-                                                + " of "
-                                                + service.desired()
-                                                + " tasks run")
+                                        Phrase.of(
+                                                "service.wait",
+                                                "wait: {0}",
+                                                Phrase.note(
+                                                        service.running()
+                                                                + " of "
+                                                                + service.desired()
+                                                                + " tasks run")))
                                 .aligned());
             }
         }

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
@@ -36,7 +37,8 @@ public record DownPlan(String cluster, List<String> machines) implements Plan<Te
     private record ForgetCluster(String cluster) implements Step<Teardown> {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove("cluster", cluster, "with its keys and certificates")
+            return PlannedChange.remove(
+                            "cluster", cluster, Phrase.note("with its keys and certificates"))
                     .aligned();
         }
 

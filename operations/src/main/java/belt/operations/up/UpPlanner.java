@@ -8,6 +8,7 @@ import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.plan.Phrase;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -270,7 +271,7 @@ public final class UpPlanner {
                 steps.add(new UpStep.CreateService(spec));
                 continue;
             }
-            List<String> changes = ServiceMarks.merged(service.live(), spec).changes();
+            List<Phrase> changes = ServiceMarks.merged(service.live(), spec).changes();
             if (changes.isEmpty() && service.pausedByObstacle()) {
                 changes = List.of(StackStep.UpdateService.RESUME);
             }

@@ -8,13 +8,14 @@ import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.stack.PortExposure;
+import belt.operations.applications.stack.ServicePhrases;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.provision.EngineOptions;
@@ -38,7 +39,10 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove(
-                    "order", String.join(", ", names), provider + " " + size + ", unfinished");
+                            "order",
+                            String.join(", ", names),
+                            Phrase.of("order.cancel", "{0} {1}, unfinished", provider, size))
+                    .binding(operation);
         }
 
         @Override
@@ -51,7 +55,10 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
-                    "machine", String.join(", ", names), group.provider() + " " + group.size());
+                            "machine",
+                            String.join(", ", names),
+                            Phrase.join(" ", List.of(group.provider(), group.size())))
+                    .binding(group.region(), group.image(), new TreeMap<>(group.options()));
         }
 
         @Override
@@ -63,7 +70,7 @@ public sealed interface UpStep extends Step<UpTarget> {
     record StartMachines(List<String> names) implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("machine", String.join(", ", names), "start");
+            return PlannedChange.update("machine", String.join(", ", names), Phrase.note("start"));
         }
 
         @Override
@@ -77,7 +84,11 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
-                    "node", String.join(", ", names), group.engine() ? "engine, beltd" : "beltd");
+                    "node",
+                    String.join(", ", names),
+                    group.engine()
+                            ? Phrase.of("node.with-engine", "engine, beltd")
+                            : Phrase.of("node.without-engine", "beltd"));
         }
 
         @Override
@@ -98,7 +109,9 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                     "node",
                     String.join(", ", names),
-                    "check addresses and site before other machines are made");
+                    Phrase.of(
+                            "node.check",
+                            "check addresses and site before other machines are made"));
         }
 
         @Override
@@ -112,7 +125,9 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
-                    "node", String.join(", ", names), "repair: does not answer");
+                    "node",
+                    String.join(", ", names),
+                    Phrase.of("node.repair", "repair: does not answer"));
         }
 
         @Override
@@ -126,7 +141,9 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
-                    "node", String.join(", ", names), "update beltd; tasks go on");
+                    "node",
+                    String.join(", ", names),
+                    Phrase.of("node.update", "update beltd; tasks go on"));
         }
 
         @Override
@@ -146,8 +163,8 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                             "engine",
                             String.join(", ", names),
-                            "restart with new options; " + wanted.effectAfter(earlier))
-                    .with(wanted.changesFrom(earlier));
+                            Phrase.note("restart with new options; " + wanted.effectAfter(earlier)))
+                    .with(wanted.changesFrom(earlier).stream().map(Phrase::value).toList());
         }
 
         @Override
@@ -164,7 +181,7 @@ public sealed interface UpStep extends Step<UpTarget> {
     record LoadImage(String image, List<String> names) implements Provisioning {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("image", image, "on " + String.join(", ", names));
+            return PlannedChange.create("image", image, Phrase.of("image.load", "on {0}", names));
         }
 
         @Override
@@ -179,11 +196,12 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                     "proxy",
                     "settings",
-                    "trusted_proxies %s, proxy_protocol %s, access_log %s"
-                            .formatted(
-                                    settings.trustedProxies(),
-                                    settings.proxyProtocol(),
-                                    settings.accessLog()));
+                    Phrase.of(
+                            "proxy.settings",
+                            "trusted_proxies [{0}], proxy_protocol [{1}], access_log {2}",
+                            settings.trustedProxies(),
+                            settings.proxyProtocol(),
+                            settings.accessLog()));
         }
 
         @Override
@@ -198,9 +216,7 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.create(
                     "cluster",
                     cluster,
-                    "begins on "
-                            + node
-                            + (pool.equals(PoolRequest.NONE) ? "" : ", address pool " + pool));
+                    Phrase.of("cluster.begin", "begins on {0}{1}", node, pool.planned()));
         }
 
         @Override
@@ -213,7 +229,11 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
-                    "join", String.join(", ", names), manager ? "as managers" : "as workers");
+                    "join",
+                    String.join(", ", names),
+                    manager
+                            ? Phrase.of("join.managers", "as managers")
+                            : Phrase.of("join.workers", "as workers"));
         }
 
         @Override
@@ -226,7 +246,12 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
-                    "node", name, manager ? "promote to manager" : "demote to worker");
+                            "node",
+                            name,
+                            manager
+                                    ? Phrase.of("node.promote", "promote to manager")
+                                    : Phrase.of("node.demote", "demote to worker"))
+                    .binding(id);
         }
 
         @Override
@@ -243,9 +268,12 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                     "node",
                     name,
-                    "labels "
-                            + new TreeMap<>(labels)
-                            + (gone.isEmpty() ? "" : ", without " + String.join(", ", gone)));
+                    Phrase.of(
+                            "node.labels",
+                            "labels {0}{1}",
+                            new TreeMap<>(labels),
+                            Phrase.of("node.labels-removed", ", without {0}", gone)
+                                    .when(!gone.isEmpty())));
         }
 
         @Override
@@ -270,7 +298,8 @@ public sealed interface UpStep extends Step<UpTarget> {
     record ReleasePorts(String id, String name, List<String> ports) implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("service", name, "gives up " + String.join(", ", ports));
+            return PlannedChange.update(
+                    "service", name, Phrase.of("service.release-ports", "gives up {0}", ports));
         }
 
         @Override
@@ -280,11 +309,12 @@ public sealed interface UpStep extends Step<UpTarget> {
     }
 
     /// @param differences what differs, for the plan
-    record UpdateService(String id, ClusterFile.Service service, List<String> differences)
+    record UpdateService(String id, ClusterFile.Service service, List<Phrase> differences)
             implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("service", service.name(), String.join(", ", differences));
+            return PlannedChange.update("service", service.name(), Phrase.value(differences))
+                    .binding(id);
         }
 
         @Override
@@ -313,7 +343,7 @@ public sealed interface UpStep extends Step<UpTarget> {
     record RemoveService(String id, String name) implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove("service", name, "");
+            return PlannedChange.remove("service", name, "").binding(id);
         }
 
         @Override
@@ -327,7 +357,12 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove(
-                    "node", name, manager ? "demote, drain, remove" : "drain, remove");
+                            "node",
+                            name,
+                            manager
+                                    ? Phrase.of("node.remove-manager", "demote, drain, remove")
+                                    : Phrase.of("node.remove", "drain, remove"))
+                    .binding(id);
         }
 
         @Override
@@ -368,9 +403,10 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.create(
                     "firewall",
                     provider,
-                    "open the ports that the cluster chooses for "
-                            + String.join(", ", services)
-                            + " to everybody");
+                    Phrase.of(
+                            "firewall.chosen-ports",
+                            "open the ports that the cluster chooses for {0} to everybody",
+                            services));
         }
 
         @Override
@@ -386,7 +422,9 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.create(
                     "firewall",
                     provider,
-                    "for WireGuard and joins between sites: open 51820-51821/udp, 2377/tcp to everybody, 2376/tcp, 2378/tcp to their managers");
+                    Phrase.of(
+                            "firewall.sites",
+                            "for WireGuard and joins between sites: open 51820-51821/udp, 2377/tcp to everybody, 2376/tcp, 2378/tcp to their managers"));
         }
 
         @Override
@@ -423,17 +461,20 @@ public sealed interface UpStep extends Step<UpTarget> {
                                     group.pattern() + " from " + group.min() + " to " + group.max())
                             .collect(Collectors.joining(", "));
             return groups.isEmpty()
-                    ? PlannedChange.remove("groups", "", "no longer heal or scale")
+                    ? PlannedChange.remove("groups", "", Phrase.note("no longer heal or scale"))
                     : PlannedChange.update(
                             "groups",
                             groups,
                             same
-                                    ? "what failed is tried again"
-                                    : "budget "
-                                            + rules.budget()
-                                            + (rules.service()
-                                                    ? ""
-                                                    : "; belt cluster autoscale keeps them so"));
+                                    ? Phrase.of("groups.retry", "what failed is tried again")
+                                    : Phrase.of(
+                                            "groups.budget",
+                                            "budget {0}{1}",
+                                            rules.budget(),
+                                            Phrase.of(
+                                                            "groups.manual",
+                                                            "; belt cluster autoscale keeps them so")
+                                                    .when(!rules.service())));
         }
 
         @Override
@@ -451,7 +492,8 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                     "service",
                     GroupLabels.SERVICE,
-                    "runs on a manager, with your credentials as a secret; buys and removes machines by itself");
+                    Phrase.note(
+                            "runs on a manager, with your credentials as a secret; buys and removes machines by itself"));
         }
 
         @Override
@@ -463,7 +505,8 @@ public sealed interface UpStep extends Step<UpTarget> {
     record EndController() implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove("service", GroupLabels.SERVICE, "with its credentials");
+            return PlannedChange.remove(
+                    "service", GroupLabels.SERVICE, Phrase.note("with its credentials"));
         }
 
         @Override
@@ -477,9 +520,14 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public PlannedChange planned() {
             String detail = Words.lower(receiver.format());
-            return exists
-                    ? PlannedChange.update("webhook", name, detail + ", new URL or format")
-                    : PlannedChange.create("webhook", name, detail);
+            PlannedChange change =
+                    exists
+                            ? PlannedChange.update(
+                                    "webhook",
+                                    name,
+                                    Phrase.of("webhook.update", "{0}, new URL or format", detail))
+                            : PlannedChange.create("webhook", name, detail);
+            return change.binding(url);
         }
 
         @Override
@@ -500,14 +548,11 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    private static String describe(ServiceSpec wanted) {
-        var text = new StringBuilder(SpecDiff.program(wanted));
-        text.append(
-                wanted.global()
-                        ? ", one on every node"
-                        : ", " + Words.count((int) wanted.replicas(), "replica"));
-        PublishedPort.in(wanted).forEach(port -> text.append(", ").append(port));
-        PortExposure.describe(wanted).forEach(port -> text.append(", ").append(port));
-        return text.toString();
+    private static Phrase describe(ServiceSpec wanted) {
+        return Phrase.list(
+                SpecDiff.program(wanted),
+                ServicePhrases.replicas(wanted),
+                PublishedPort.in(wanted),
+                ServicePhrases.privatePorts(wanted));
     }
 }

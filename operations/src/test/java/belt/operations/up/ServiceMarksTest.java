@@ -7,6 +7,7 @@ import belt.model.ServiceSpec;
 import belt.operations.applications.stack.Reconciler;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
+import belt.operations.workspace.plan.Phrase;
 import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ class ServiceMarksTest {
         Reconciler.Result other =
                 ServiceMarks.merged(live, wanted("{image: 'hello:2', env: {A: '2', B: x}}"));
         assertThat(other.changes())
+                .map(Phrase::text)
                 .containsExactly("image hello → hello:2", "env ~A +B", "ports -8080:80/tcp");
         assertThat(other.spec().env()).containsExactly("DEBUG=secret", "A=2", "B=x");
         assertThat(other.spec().constraints()).containsExactly("node.role == worker");
@@ -51,8 +53,11 @@ class ServiceMarksTest {
     void whatTheFileNamesIsTheFiles() throws Exception {
         ClusterFile.Service wanted = wanted("{image: hello, replicas: 4, memory: 64mb}");
         ServiceSpec live = ServiceMarks.marked(wanted).withReplicas(9);
-        assertThat(ServiceMarks.merged(live, wanted).changes()).containsExactly("replicas 9 → 4");
+        assertThat(ServiceMarks.merged(live, wanted).changes())
+                .map(Phrase::text)
+                .containsExactly("replicas 9 → 4");
         assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+                .map(Phrase::text)
                 .containsExactly("replicas 9 → 1", "memory 67108864 → 0");
     }
 
@@ -75,6 +80,7 @@ class ServiceMarksTest {
         ServiceSpec live = ServiceMarks.marked(wanted).withLabels(labels);
         assertThat(ServiceMarks.merged(live, wanted).changes()).isEmpty();
         assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+                .map(Phrase::text)
                 .containsExactly("labels -team", "env -A");
     }
 
@@ -114,6 +120,7 @@ class ServiceMarksTest {
                         wanted(
                                 "{image: hello, replicas: 3, user: other, env: {A: '1'}, networks: [back], volumes: ['data:/data'], ports: ['8000:80', '8001:81']}"));
         assertThat(second.changes())
+                .map(Phrase::text)
                 .containsExactly(
                         "without update_config", "user", "without secrets", "without healthcheck");
         assertThat(second.spec().container().hostname()).isEqualTo("by-hand");
@@ -147,6 +154,7 @@ class ServiceMarksTest {
         ServiceSpec live =
                 ServiceMarks.marked(wanted).changeContainer(container -> container.readOnly(true));
         assertThat(ServiceMarks.merged(live, wanted).changes())
+                .map(Phrase::text)
                 .containsExactly("without read_only");
     }
 

@@ -9,6 +9,7 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.StateProblem;
 import java.util.List;
@@ -28,7 +29,9 @@ final class SendTestAlert implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        return Execution.of(call, PlannedChange.create("alert", "test", "send to every webhook"))
+        return Execution.of(
+                        call,
+                        PlannedChange.create("alert", "test", Phrase.note("send to every webhook")))
                 .exit(() -> {
                     Map<String, String> errors = client.health().testAlerts();
                     if (errors.isEmpty()) {

@@ -17,6 +17,7 @@ import belt.operations.diagnosis.bench.BenchProblem;
 import belt.operations.diagnosis.bench.BenchResult;
 import belt.operations.diagnosis.bench.Measure;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,9 +59,11 @@ final class BenchRun implements Command {
                                 PlannedChange.create(
                                         "service",
                                         "belt-bench",
-                                        "idle processes, removed afterwards")));
+                                        Phrase.note("idle processes, removed afterwards"))));
         if (kill) {
-            changes.add(PlannedChange.update("leader", "", "beltd is killed and starts again"));
+            changes.add(
+                    PlannedChange.update(
+                            "leader", "", Phrase.note("beltd is killed and starts again")));
         }
         return Execution.of(call, changes)
                 .run(() -> {

@@ -16,6 +16,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -72,7 +73,7 @@ final class CertRenew implements Command {
         return Execution.of(
                         call,
                         renewed,
-                        name -> PlannedChange.update("certificate", name, "a new one"))
+                        name -> PlannedChange.update("certificate", name, Phrase.note("a new one")))
                 .unlessUnchanged(call.out()::nothingToDo)
                 .checking(() -> confirm(call, due))
                 .locking(clusterContext, "cert renew")

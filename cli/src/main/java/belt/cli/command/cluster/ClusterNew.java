@@ -7,6 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.ProviderType;
@@ -46,7 +47,10 @@ final class ClusterNew implements Command {
         String name = call.argument(0);
         return Execution.of(
                         call.onCluster(name),
-                        PlannedChange.create("cluster", name, "provider " + provider))
+                        PlannedChange.create(
+                                "cluster",
+                                name,
+                                Phrase.of("cluster.new", "provider {0}", provider)))
                 .noting(() -> call.workspace().planned(name))
                 .run(() -> {
                     boolean first = call.workspace().active().isEmpty();

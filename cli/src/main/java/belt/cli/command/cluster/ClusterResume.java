@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.TrialRestore;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +38,13 @@ final class ClusterResume implements Command {
         var changes = new ArrayList<PlannedChange>();
         changes.add(
                 trial.isPresent()
-                        ? PlannedChange.update("cluster", name, "end the trial")
+                        ? PlannedChange.update("cluster", name, Phrase.note("end the trial"))
                         : PlannedChange.keep("cluster", name, "not a trial restore"));
         trial.map(TrialRestore::suspended)
                 .orElse(List.of())
                 .forEach(service ->
-                        changes.add(PlannedChange.update("service", service, "resumes")));
+                        changes.add(
+                                PlannedChange.update("service", service, Phrase.note("resumes"))));
         return Execution.of(call, changes)
                 .unlessUnchanged(() ->
                         call.out()

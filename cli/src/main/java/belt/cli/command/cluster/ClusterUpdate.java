@@ -12,6 +12,7 @@ import belt.operations.workspace.cluster.ProviderSetting;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
@@ -85,7 +86,9 @@ final class ClusterUpdate implements Command {
         return Execution.of(
                         call,
                         pending.stream()
-                                .map(each -> PlannedChange.update("setting", each.text(), "accept"))
+                                .map(each ->
+                                        PlannedChange.update(
+                                                "setting", each.text(), Phrase.note("accept")))
                                 .toList())
                 .showing(call.out()::plan)
                 .asking("Use these settings with your credentials?")

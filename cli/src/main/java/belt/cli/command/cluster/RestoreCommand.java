@@ -11,6 +11,7 @@ import belt.core.Words;
 import belt.operations.data.DataWiring;
 import belt.operations.data.backup.BackupFile;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.nio.file.Files;
@@ -69,7 +70,12 @@ final class RestoreCommand implements Command {
                         PlannedChange.update(
                                 "machine",
                                 machine.name(),
-                                "continues " + what + (asTrial ? ", as a trial" : "")))
+                                Phrase.of(
+                                        "cluster.restore",
+                                        "continues {0}{1}",
+                                        Phrase.note(what),
+                                        Phrase.of("cluster.restore-trial", ", as a trial")
+                                                .when(asTrial))))
                 .noting(() -> {
                     if (!backups.checkOpens(backup)) {
                         call.out()

@@ -7,6 +7,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt use`.
@@ -38,7 +39,9 @@ final class Use implements Command {
                                                 + other
                                                 + " until you unset BELT_CONTEXT"));
         String before = call.workspace().active().orElse("none");
-        return Execution.of(call, PlannedChange.update("cluster", "in use", before + " → " + name))
+        return Execution.of(
+                        call,
+                        PlannedChange.update("cluster", "in use", Phrase.transition(before, name)))
                 .run(() -> {
                     call.workspace().use(name);
                     call.out().answer(Result.of("cluster", name), name);

@@ -18,6 +18,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,9 @@ final class ComposeDown implements Command {
                 call.has(volumes) ? findVolumes(call, deletion, removal) : List.of();
         var changes = new ArrayList<>(removal.plan().planned());
         targets.forEach(each ->
-                changes.add(PlannedChange.remove("volume", each.volume(), "with its data")));
+                changes.add(
+                        PlannedChange.remove(
+                                "volume", each.volume(), Phrase.note("with its data"))));
         if (call.arguments().isEmpty() && !removal.kept().isEmpty()) {
             call.out()
                     .warn(

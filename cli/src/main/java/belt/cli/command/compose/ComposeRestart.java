@@ -14,6 +14,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ForeignWriters;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +72,8 @@ final class ComposeRestart implements Command {
                                 PlannedChange.update(
                                         "service",
                                         each.name(),
-                                        "new containers, with the deployed settings and files"))
+                                        Phrase.note(
+                                                "new containers, with the deployed settings and files")))
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)

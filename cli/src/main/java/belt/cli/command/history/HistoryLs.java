@@ -12,6 +12,7 @@ import belt.core.Words;
 import belt.model.Deployment;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.diagnosis.history.ChangeGroup;
+import belt.operations.workspace.plan.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -110,13 +111,13 @@ final class HistoryLs implements Command {
         if (entry.isCreation() || entry.isRemoval()) {
             return object + (entry.isCreation() ? " created" : " removed");
         }
-        List<String> lines = SpecDiff.lines(entry.edit());
+        List<String> lines = SpecDiff.lines(entry.edit()).stream().map(Phrase::text).toList();
         if (lines.isEmpty()) { // the order of a list is no line of a difference
             return object + (entry.isUnchanged() ? " unchanged" : " changed");
         }
-        boolean one = lines.stream().filter(each -> each.startsWith("  + ")).count() <= 1;
+        boolean one = lines.stream().filter(each -> each.startsWith("+ ")).count() <= 1;
         return one && lines.size() <= 2
-                ? object + ": " + lines.getLast().replaceFirst("^ {2}\\+ ", "").strip()
+                ? object + ": " + lines.getLast().replaceFirst("^\\+ ", "").strip()
                 : object + ": " + Words.count(lines.size(), "difference");
     }
 

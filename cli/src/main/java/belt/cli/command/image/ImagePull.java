@@ -12,6 +12,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt image pull`.
@@ -45,7 +46,10 @@ final class ImagePull implements Command {
                         : Secret.of("");
         Apis apis = call.apis();
         new Builders(apis.manager().client().nodes().list()).requireCurrent();
-        return Execution.of(call, PlannedChange.create("image", name.name(), "from " + image))
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                "image", name.name(), Phrase.of("image.pull", "from {0}", image)))
                 .run(() ->
                         ImageCommands.show(
                                 call,

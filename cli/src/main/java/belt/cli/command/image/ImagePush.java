@@ -13,6 +13,7 @@ import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageArchives;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt image push`.
@@ -53,7 +54,10 @@ final class ImagePush implements Command {
                         PlannedChange.create(
                                 "image",
                                 name.name(),
-                                "from " + call.find(archive).orElse("docker")))
+                                Phrase.of(
+                                        "image.push",
+                                        "from {0}",
+                                        call.find(archive).orElse("docker"))))
                 .run(() ->
                         ImageCommands.show(
                                 call,

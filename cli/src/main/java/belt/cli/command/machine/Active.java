@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 
@@ -36,7 +37,9 @@ final class Active implements Command {
         return Execution.of(
                         call,
                         PlannedChange.update(
-                                "cluster", cluster.name(), "active node " + before + " → " + name))
+                                "cluster",
+                                cluster.name(),
+                                Phrase.of("cluster.active", "active node {0} → {1}", before, name)))
                 .run(() -> {
                     cluster.activate(name);
                     answer(call, cluster);

@@ -8,7 +8,6 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.mirror.ManagerLogin;
 import belt.operations.access.mirror.MirroredFolder;
@@ -22,6 +21,7 @@ import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
@@ -151,7 +151,10 @@ final class Adopt implements Command {
                         PlannedChange.create(
                                 "cluster",
                                 copy.name(),
-                                Words.count(copy.machines().size(), "machine") + ", with its keys"))
+                                Phrase.of(
+                                        "cluster.adopt",
+                                        "{0|machine}, with its keys",
+                                        copy.machines().size())))
                 .run(() -> {
                     ClusterState cluster = copy.writeOwn(call.workspace(), call.io().clock());
                     new ClusterKeys(cluster, call.io().clock())
@@ -265,6 +268,11 @@ final class Adopt implements Command {
         return PlannedChange.create(
                 "machine",
                 machine.name(),
-                machine.provider() + " " + machine.size() + "  " + machine.id());
+                Phrase.of(
+                        "machine.adopt",
+                        "{0} {1}  {2}",
+                        machine.provider(),
+                        machine.size(),
+                        machine.id()));
     }
 }

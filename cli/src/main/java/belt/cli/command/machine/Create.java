@@ -35,6 +35,7 @@ import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.JoinRole;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Account;
 import belt.provider.Batch;
@@ -234,28 +235,32 @@ final class Create implements Command {
 
     private void print(Call call, ProviderType type, CreatePlan plan) {
         var lines = new TreeMap<String, PlannedChange>(NaturalOrder.INSTANCE);
-        String what =
-                call.has(bare)
-                        ? ""
-                        : (call.has(desired.noEngine) ? ", beltd" : ", engine, beltd")
-                                + call.find(join)
-                                        .map(role -> ", joins as a " + role.word())
-                                        .orElse("");
+        Phrase setup =
+                Phrase.list(
+                                call.has(desired.noEngine)
+                                        ? Phrase.of("node.without-engine", "beltd")
+                                        : Phrase.of("node.with-engine", "engine, beltd"),
+                                call.find(join)
+                                        .map(role ->
+                                                Phrase.of(
+                                                        "node.join", "joins as a {0}", role.word()))
+                                        .orElse(Phrase.NONE))
+                        .when(!call.has(bare));
         for (Batch batch : plan.batches()) {
             String region = batch.spec().region();
-            String where = region.isEmpty() || region.equals(type.name()) ? "" : " " + region;
-            batch.names()
-                    .forEach(name ->
-                            lines.put(
-                                    name,
-                                    PlannedChange.create(
-                                            "machine",
-                                            name,
-                                            type.name()
-                                                    + " "
-                                                    + batch.spec().size()
-                                                    + where
-                                                    + what)));
+            Phrase machine =
+                    Phrase.join(
+                            " ",
+                            List.of(
+                                    type.name(),
+                                    batch.spec().size(),
+                                    region.equals(type.name()) ? "" : region));
+            for (String name : batch.names()) {
+                lines.put(
+                        name,
+                        PlannedChange.create("machine", name, Phrase.list(machine, setup))
+                                .binding(batch.spec().image()));
+            }
         }
         lines.values().forEach(call.out()::plan);
         plan.existing().stream()

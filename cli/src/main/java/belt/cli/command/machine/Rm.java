@@ -22,6 +22,7 @@ import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -181,9 +182,13 @@ final class Rm implements Command {
     }
 
     private static PlannedChange planned(Machine machine, MachineListing.Look look) {
-        String gone = look.vanished().contains(machine.id()) ? "  has vanished already" : "";
+        Phrase gone =
+                Phrase.of("machine.vanished", "  has vanished already")
+                        .when(look.vanished().contains(machine.id()));
         return PlannedChange.remove(
-                "machine", machine.name(), machine.provider() + " " + machine.id() + gone);
+                "machine",
+                machine.name(),
+                Phrase.of("machine.remove", "{0} {1}{2}", machine.provider(), machine.id(), gone));
     }
 
     private static String vanished(Machine machine) {

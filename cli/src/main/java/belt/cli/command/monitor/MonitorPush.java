@@ -11,6 +11,7 @@ import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.monitor.PushAddress;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
 import belt.operations.workspace.state.SecretWords;
@@ -67,7 +68,12 @@ final class MonitorPush implements Command {
                 action,
                 "cluster",
                 call.cluster().name(),
-                "sends its figures to " + (url.isEmpty() ? "nobody" : SecretWords.redacted(url)));
+                url.isEmpty()
+                        ? Phrase.of("metrics.stop", "sends its figures to nobody")
+                        : Phrase.of(
+                                "metrics.push",
+                                "sends its figures to {0}",
+                                SecretWords.redacted(url)));
     }
 
     private static String checked(String url) {

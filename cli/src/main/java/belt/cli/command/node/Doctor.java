@@ -16,6 +16,7 @@ import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -73,7 +74,9 @@ final class Doctor implements Command {
                         node ->
                                 repairs.containsKey(node)
                                         ? PlannedChange.update(
-                                                "node", node, "repair: " + repairs.get(node))
+                                                "node",
+                                                node,
+                                                Phrase.note("repair: " + repairs.get(node)))
                                         : PlannedChange.keep("node", node, "nothing to repair"))
                 .exit(() -> {
                     if (repairs.isEmpty()) {

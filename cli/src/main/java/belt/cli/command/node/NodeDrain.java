@@ -20,6 +20,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,8 +113,12 @@ final class NodeDrain implements Command {
         return node.availability() == Availability.DRAIN
                 ? PlannedChange.keep("node", node.hostname(), "is drained")
                 : PlannedChange.update(
-                        "node",
-                        node.hostname(),
-                        "availability " + node.availabilityText() + " → drain");
+                                "node",
+                                node.hostname(),
+                                Phrase.of(
+                                        "node.drain",
+                                        "availability {0} → drain",
+                                        node.availabilityText()))
+                        .binding(node.id());
     }
 }

@@ -20,6 +20,7 @@ import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.member.ReplacementChecks;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Journal;
 import belt.provider.Machine;
@@ -85,12 +86,23 @@ final class NodeReplace implements Command {
         moves.forEach(VolumeMove::check);
         var changes = new ArrayList<PlannedChange>();
         changes.add(
-                PlannedChange.create("node", next.name(), "joins as a " + old.roleText())
+                PlannedChange.create(
+                                "node",
+                                next.name(),
+                                Phrase.of("node.join", "joins as a {0}", old.roleText()))
                         .with(
                                 EngineOptions.parse(AppliedEngine.of(old.labels()))
-                                        .changesFrom(EngineOptions.NONE)));
+                                        .changesFrom(EngineOptions.NONE)
+                                        .stream()
+                                        .map(Phrase::value)
+                                        .toList()));
         moves.forEach(move -> changes.add(move.planned()));
-        changes.add(PlannedChange.remove("node", old.hostname(), "its tasks move, and it leaves"));
+        changes.add(
+                PlannedChange.remove(
+                                "node",
+                                old.hostname(),
+                                Phrase.note("its tasks move, and it leaves"))
+                        .binding(old.id()));
         return Execution.of(call, changes)
                 .guarded(() -> {
                     guard.show();

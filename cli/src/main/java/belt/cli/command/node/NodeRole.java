@@ -16,6 +16,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -81,9 +82,14 @@ final class NodeRole implements Command {
         return node.role() == role()
                 ? PlannedChange.keep("node", node.hostname(), "is a " + Words.lower(role()))
                 : PlannedChange.update(
-                        "node",
-                        node.hostname(),
-                        "role " + node.roleText() + " → " + Words.lower(role()));
+                                "node",
+                                node.hostname(),
+                                Phrase.of(
+                                        "node.role",
+                                        "role {0} → {1}",
+                                        node.roleText(),
+                                        Words.lower(role())))
+                        .binding(node.id());
     }
 
     private void change(Call call, ClusterClient client, NodeSummary node)

@@ -16,6 +16,7 @@ import belt.operations.membership.tracking.OperationProblem;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -100,10 +101,13 @@ final class OpCancel implements Command {
         if (operation.seen() == null) {
             String kind = operation.id().replaceFirst(" .*", "");
             return PlannedChange.update(
-                    kind, operation.id().substring(kind.length()).strip(), "roll its update back");
+                    kind,
+                    operation.id().substring(kind.length()).strip(),
+                    Phrase.note("roll its update back"));
         }
         return operation.state().active()
-                ? PlannedChange.update("operation", operation.id(), "end after its step")
+                ? PlannedChange.update(
+                        "operation", operation.id(), Phrase.note("end after its step"))
                 : PlannedChange.remove("operation", operation.id(), "");
     }
 

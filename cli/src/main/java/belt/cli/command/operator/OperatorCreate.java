@@ -9,12 +9,12 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
-import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.pki.Operator;
 import belt.pki.OperatorRole;
@@ -96,7 +96,8 @@ final class OperatorCreate implements Command {
                         PlannedChange.create(
                                 "operator",
                                 name,
-                                operator.role() + ", " + Words.count(valid, "day")))
+                                Phrase.of(
+                                        "operator.create", "{0}, {1|day}", operator.role(), valid)))
                 .run(() -> {
                     var context = ClusterContext.of(call.invocation(), call.cluster());
                     Operators operators = new AccessWiring(context).operators();

@@ -10,7 +10,6 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
-import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
 import belt.operations.access.operator.Revocation;
@@ -22,6 +21,7 @@ import belt.operations.machines.firewall.OperatorRanges;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.Exclusive;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -86,18 +86,26 @@ final class OperatorRevoke implements Command {
         counts.forEach((each, count) ->
                 changes.add(
                         PlannedChange.remove(
-                                "operator", each, "revoke " + Words.count(count, "certificate"))));
+                                "operator",
+                                each,
+                                Phrase.of("operator.revoke", "revoke {0|certificate}", count))));
         if (changes.isEmpty() && operators.hasKeysLeft()) {
             changes.add(
                     PlannedChange.remove(
-                            "operator", name, "take revoked SSH keys from the machines"));
+                            "operator",
+                            name,
+                            Phrase.of(
+                                    "operator.remove-keys",
+                                    "take revoked SSH keys from the machines")));
         }
         Optional<MonitorStack.Location> redeployed =
                 prometheus.filter(_ ->
                         revocation.certificates().stream().anyMatch(OperatorSummary::isMonitor)
                                 || monitor.certificate().isRevoked());
         redeployed.ifPresent(_ ->
-                changes.add(PlannedChange.update("stack", MonitorStack.NAME, "new certificate")));
+                changes.add(
+                        PlannedChange.update(
+                                "stack", MonitorStack.NAME, Phrase.note("new certificate"))));
         Set<String> revoked = operators.revokedNames(revocation.certificates());
         rangesOf(call, revoked)
                 .forEach(range ->
@@ -105,7 +113,11 @@ final class OperatorRevoke implements Command {
                                 PlannedChange.remove(
                                         "firewall",
                                         range.provider(),
-                                        range.cidr() + " of " + range.operator())));
+                                        Phrase.of(
+                                                "operator.range",
+                                                "{0} of {1}",
+                                                range.cidr(),
+                                                range.operator()))));
         if (changes.isEmpty()) {
             call.out().nothingToDo();
             return Exit.DONE;
@@ -201,7 +213,7 @@ final class OperatorRevoke implements Command {
     private static int revokeFile(Call call, Operators operators, String file)
             throws InterruptedException {
         X509Certificate found = operators.read(call.io().directory().resolve(file));
-        return Execution.of(call, PlannedChange.remove("certificate", file, "revoke"))
+        return Execution.of(call, PlannedChange.remove("certificate", file, Phrase.note("revoke")))
                 .run(() -> {
                     String serial = found.getSerialNumber().toString(16);
                     Set<String> revoked =

@@ -14,6 +14,7 @@ import belt.core.ShellWords;
 import belt.core.json.Json;
 import belt.operations.access.AccessWiring;
 import belt.operations.workspace.invocation.Programs;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.inventory.HostPattern;
@@ -98,7 +99,9 @@ record AnsibleRun(
         List<Machine> all = hasCluster ? call.cluster().inventory().machines() : List.of();
         List<Machine> chosen = chosen(all);
         return Execution.of(
-                        call, PlannedChange.update("playbook", call.argument(0), "by " + PROGRAM))
+                        call,
+                        PlannedChange.update(
+                                "playbook", call.argument(0), Phrase.note("by " + PROGRAM)))
                 .binding(chosen.stream().map(Machine::name).toList())
                 .noting(() -> Play.noteFiles(call))
                 .exit(() -> {

@@ -23,6 +23,7 @@ import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -83,7 +84,10 @@ final class Power implements Command {
                                         ? PlannedChange.keep(
                                                 "machine", machine.name(), "is stopped")
                                         : PlannedChange.update(
-                                                "machine", machine.name(), change.word()))
+                                                        "machine",
+                                                        machine.name(),
+                                                        Phrase.note(change.word()))
+                                                .binding(machine.id()))
                 .noting(() ->
                         confirm(
                                 call,

@@ -9,6 +9,7 @@ import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
@@ -48,7 +49,9 @@ record SelfTestCleanup(
         return Execution.of(
                         call,
                         tests,
-                        each -> PlannedChange.remove("cluster", each.name(), "with its machines"))
+                        each ->
+                                PlannedChange.remove(
+                                        "cluster", each.name(), Phrase.note("with its machines")))
                 .unlessUnchanged(call.out()::nothingToDo)
                 .run(() -> {
                     var failures = new ArrayList<BeltException>();
@@ -58,7 +61,9 @@ record SelfTestCleanup(
                             call.out()
                                     .applied(
                                             PlannedChange.remove(
-                                                    "cluster", test.name(), "with its machines"));
+                                                    "cluster",
+                                                    test.name(),
+                                                    Phrase.note("with its machines")));
                         } catch (BeltException e) {
                             call.out().warn(test.name() + " was not removed: " + e.getMessage());
                             failures.add(e);

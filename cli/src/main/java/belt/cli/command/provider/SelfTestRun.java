@@ -14,6 +14,7 @@ import belt.operations.machines.machine.HostRequirements;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
 import belt.operations.workspace.state.ClusterConfig;
@@ -179,13 +180,19 @@ record SelfTestRun(Call call, ProviderType type, ProviderContext context, Option
                                         each.name()
                                                 + " has not finished; if it was killed, run: "
                                                 + SelfTestCleanup.command(type)));
-        String what = "two machines of size " + spec.size() + " at provider " + type.name();
+        Phrase machines =
+                Phrase.of(
+                        "self-test",
+                        "two machines of size {0} at provider {1}",
+                        spec.size(),
+                        type.name());
+        String what = machines.text();
         String terms =
                 cost.line()
                         + (packages.isEmpty()
                                 ? ""
                                 : "; installs on this host: " + String.join(", ", packages));
-        return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", what))
+        return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", machines))
                 .remarking(terms)
                 .checking(() -> {
                     call.out().say(what + ", " + terms);

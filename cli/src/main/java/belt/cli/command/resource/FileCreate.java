@@ -12,11 +12,11 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.FileFailure;
-import belt.core.Words;
 import belt.model.FileSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.io.IOException;
@@ -72,7 +72,9 @@ final class FileCreate implements Command {
         return Execution.of(
                         call,
                         PlannedChange.create(
-                                kind.word(), name, Words.count(content.length, "byte")))
+                                kind.word(),
+                                name,
+                                Phrase.of("file.size", "{0|byte}", content.length)))
                 .binding(SpecCodec.file(spec.kind()).toJson(spec))
                 .run(() -> {
                     Apis apis = call.apis();

@@ -25,7 +25,7 @@ final class ClaimNotes {
                 call.out()
                         .warn(
                                 "updates use "
-                                        + order.planned().detail()
+                                        + order.planned().detail().text()
                                         + "; to allow it, add the label "
                                         + ClaimLabel.OVERLAP
                                         + "="

@@ -13,6 +13,7 @@ import belt.core.BeltException;
 import belt.core.Words;
 import belt.model.UpdateOrder;
 import belt.operations.access.api.Apis;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.ServiceDefaults;
 import java.util.LinkedHashMap;
@@ -68,12 +69,17 @@ final class Rebalance implements Command {
                                 PlannedChange.update(
                                         "task",
                                         move.service() + "." + move.slot(),
-                                        move.from()
-                                                + " → "
-                                                + move.to()
-                                                + (interrupted.contains(move.service())
-                                                        ? "; its service is down meanwhile"
-                                                        : "")))
+                                        Phrase.of(
+                                                "task.move",
+                                                "{0} → {1}{2}",
+                                                move.from(),
+                                                move.to(),
+                                                Phrase.of(
+                                                                "task.move-stops",
+                                                                "; its service is down meanwhile")
+                                                        .when(
+                                                                interrupted.contains(
+                                                                        move.service())))))
                 .showing(call.out()::announce)
                 .asking("Move " + Words.count(balance.moves().size(), "task") + "?")
                 .run(() -> {

@@ -10,7 +10,6 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.Preflight;
 import belt.client.PublishedPort;
-import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.core.Secret;
@@ -25,7 +24,9 @@ import belt.operations.applications.service.ResourceKind;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.applications.stack.PortExposure;
+import belt.operations.applications.stack.ServicePhrases;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.util.LinkedHashMap;
@@ -156,22 +157,21 @@ final class ServiceCreate implements Command {
     }
 
     private static PlannedChange planned(ServiceSpec service) {
-        var text = new StringBuilder();
-        text.append(service.program());
-        text.append(", ").append(ServiceSummary.describeMode(service));
-        PublishedPort.in(service)
-                .forEach(port ->
-                        text.append(", ")
-                                .append(port.published() == 0 ? "" : port.published() + ":")
-                                .append(port.target())
-                                .append('/')
-                                .append(port.protocol()));
-        PortExposure.describe(service).forEach(port -> text.append(", ").append(port));
+        List<PublishedPort> ports =
+                PublishedPort.in(service).stream()
+                        .map(port ->
+                                new PublishedPort(
+                                        port.published(), port.target(), port.protocol(), false))
+                        .toList();
         return HostAccessPlan.highlight(
                 PlannedChange.create(
                         "service",
                         service.name().isEmpty() ? "(a name is made up)" : service.name(),
-                        text.toString()),
+                        Phrase.list(
+                                service.program(),
+                                ServicePhrases.mode(service),
+                                ports,
+                                ServicePhrases.privatePorts(service))),
                 service);
     }
 

@@ -17,6 +17,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
+import belt.operations.applications.stack.ServicePhrases;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,9 +103,10 @@ final class ServiceScale implements Command {
         return service.desired() == replicas
                 ? PlannedChange.keep("service", service.name(), "has " + replicas + " replicas")
                 : PlannedChange.update(
-                        "service",
-                        service.name(),
-                        "replicas " + service.desired() + " → " + replicas);
+                                "service",
+                                service.name(),
+                                ServicePhrases.scaling(service.desired(), replicas))
+                        .binding(service.id());
     }
 
     private static ServiceSummary requireReplicated(ClusterClient client, String name) {

@@ -14,6 +14,7 @@ import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -66,9 +67,10 @@ final class Ca implements Command {
                                         PlannedChange.update(
                                                 "cluster",
                                                 call.cluster().name(),
-                                                "replace the CA: new certificates for "
-                                                        + manager.nodes().list().size()
-                                                        + " nodes, new join tokens")))
+                                                Phrase.of(
+                                                        "ca.rotate",
+                                                        "replace the CA: new certificates for {0} nodes, new join tokens",
+                                                        manager.nodes().list().size()))))
                 .run(() -> {
                     manager.cluster().rotateCa(given.ca(), given.signers());
                     if (call.has(detach)) {

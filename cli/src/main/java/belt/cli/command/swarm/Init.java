@@ -14,6 +14,7 @@ import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -59,10 +60,7 @@ final class Init implements Command {
                         PlannedChange.update(
                                 "machine",
                                 machine.name(),
-                                "makes a cluster"
-                                        + (wanted.equals(PoolRequest.NONE)
-                                                ? ""
-                                                : ", address pool " + wanted)))
+                                Phrase.of("cluster.init", "makes a cluster{0}", wanted.planned())))
                 .run(() -> {
                     NodeInfo before;
                     before = new AccessWiring(clusterContext).apis().of(machine).system().node();

@@ -15,6 +15,7 @@ import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -74,9 +75,10 @@ final class Join implements Command {
                                 PlannedChange.update(
                                         "machine",
                                         machine.name(),
-                                        call.has(manager)
-                                                ? "joins as a manager"
-                                                : "joins as a worker"))
+                                        Phrase.of(
+                                                "node.join",
+                                                "joins as a {0}",
+                                                call.has(manager) ? "manager" : "worker")))
                 .run(() -> {
                     Machine to = given.isPresent() ? given.get() : manager(clusterContext);
                     try (var _ = call.interrupts().during(again(call))) {

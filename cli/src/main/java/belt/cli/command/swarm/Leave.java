@@ -23,6 +23,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -65,7 +66,9 @@ final class Leave implements Command {
                         machines,
                         machine ->
                                 PlannedChange.update(
-                                        "machine", machine.name(), "leaves the cluster"))
+                                        "machine",
+                                        machine.name(),
+                                        Phrase.note("leaves the cluster")))
                 .guarded(() -> {
                     if (call.has(force)) {
                         call.risks()

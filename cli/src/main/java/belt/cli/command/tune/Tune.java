@@ -16,6 +16,7 @@ import belt.operations.machines.node.Tuning;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.KernelValue;
@@ -136,7 +137,8 @@ final class Tune implements Command {
     private static PlannedChange planned(Outcome<TunedNode> outcome, boolean back) {
         return switch (outcome) {
             case Outcome.Failed<TunedNode>(var node, _) ->
-                    PlannedChange.update("node", node, "unknown: it cannot be read");
+                    PlannedChange.update(
+                            "node", node, Phrase.of("tune.unknown", "unknown: it cannot be read"));
             case Outcome.Done<TunedNode>(_, var tuned) -> planned(tuned, back);
         };
     }
@@ -148,7 +150,7 @@ final class Tune implements Command {
         if (!due) {
             return PlannedChange.keep("node", node, back ? "was not tuned" : "is tuned");
         }
-        var lines = new ArrayList<String>();
+        var lines = new ArrayList<Phrase>();
         for (KernelValue value : tuned.values()) {
             String next =
                     back ? tuned.original().getOrDefault(value.key(), value.now()) : value.wanted();
@@ -156,12 +158,15 @@ final class Tune implements Command {
                     value.state() == KernelValue.State.DIFFERS
                             || (back && value.state() == KernelValue.State.GOOD);
             if (settable && !next.equals(value.now())) {
-                lines.add("  - " + value.key() + ": " + value.now());
-                lines.add("  + " + value.key() + ": " + next);
+                lines.add(Phrase.removed(value.key(), value.now()));
+                lines.add(Phrase.added(value.key(), next));
             }
         }
-        String file = (back ? "removes " : "writes ") + NodePaths.SYSCTL;
-        return PlannedChange.update("node", node, lines.isEmpty() ? file : "").with(lines);
+        Phrase file =
+                back
+                        ? Phrase.of("tune.remove", "removes {0}", NodePaths.SYSCTL)
+                        : Phrase.of("tune.write", "writes {0}", NodePaths.SYSCTL);
+        return PlannedChange.update("node", node, file.when(lines.isEmpty())).with(lines);
     }
 
     /// People see what changed or is not as it should be; programs get every setting.

@@ -12,6 +12,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
@@ -59,7 +60,9 @@ public final class Repair implements Command {
         return Execution.of(
                         call,
                         machines,
-                        machine -> PlannedChange.update("machine", machine.name(), "repair"))
+                        machine ->
+                                PlannedChange.update(
+                                        "machine", machine.name(), Phrase.note("repair")))
                 .noting(() -> saySteps(call, clusterContext, machines, call.find(os)))
                 .locking(clusterContext, "repair")
                 .run(() -> {

@@ -23,6 +23,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -158,10 +159,15 @@ final class MoveCommand implements Command {
         }
         ClaimSummary before = volumes.getFirst().claim();
         boolean there = before.nodeId().equals(node.id());
-        String change =
+        Phrase change =
                 there
-                        ? "use the existing volume on " + node.hostname()
-                        : before.hostname() + " → " + node.hostname() + ", without its data";
+                        ? Phrase.of(
+                                "volume.adopt", "use the existing volume on {0}", node.hostname())
+                        : Phrase.of(
+                                "volume.reassign",
+                                "{0} → {1}, without its data",
+                                before.hostname(),
+                                node.hostname());
         String risk =
                 there
                         ? "the tasks that use volume "
@@ -203,14 +209,14 @@ final class MoveCommand implements Command {
                                 PlannedChange.update(
                                         "volume",
                                         each.volume(),
-                                        "restore copy "
-                                                + each.id()
-                                                + " on "
-                                                + node.hostname()
-                                                + ", from "
-                                                + each.metadata()
+                                        Phrase.of(
+                                                "volume.restore-copy",
+                                                "restore copy {0} on {1}, from {2}",
+                                                each.id(),
+                                                node.hostname(),
+                                                each.metadata()
                                                         .created()
-                                                        .truncatedTo(ChronoUnit.SECONDS)))
+                                                        .truncatedTo(ChronoUnit.SECONDS))))
                 .showing(call.out()::announce)
                 .guarded(() ->
                         call.risks()

@@ -17,6 +17,7 @@ import belt.operations.data.volume.SnapshotChoice;
 import belt.operations.data.volume.VolumeProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +73,16 @@ final class RestoreCommand implements Command {
                                 PlannedChange.update(
                                         "volume",
                                         name,
-                                        (name.equals(job.volume())
-                                                        ? "the snapshot " + call.get(snapshot)
-                                                        : "its matching snapshot, if there is one")
-                                                + ", on "
-                                                + node.hostname()))
+                                        name.equals(job.volume())
+                                                ? Phrase.of(
+                                                        "volume.restore",
+                                                        "the snapshot {0}, on {1}",
+                                                        call.get(snapshot),
+                                                        node.hostname())
+                                                : Phrase.of(
+                                                        "volume.restore-matching",
+                                                        "its matching snapshot, if there is one, on {0}",
+                                                        node.hostname())))
                         .toList();
         return Execution.of(call, plan)
                 .guarded(() ->

@@ -13,6 +13,7 @@ import belt.operations.applications.service.JobStart;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt volume backup`.
@@ -45,7 +46,9 @@ final class VolumeBackup implements Command {
         return Execution.of(
                         call,
                         PlannedChange.create(
-                                "snapshot", volume.name(), "by a run of " + job.name()))
+                                "snapshot",
+                                volume.name(),
+                                Phrase.of("volume.backup", "by a run of {0}", job.name())))
                 .run(() -> {
                     if (call.has(newRepository)) {
                         new DataWiring(call.invocation())

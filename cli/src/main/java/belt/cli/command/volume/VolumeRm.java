@@ -16,6 +16,7 @@ import belt.operations.data.volume.VolumeProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
@@ -59,8 +60,15 @@ final class VolumeRm implements Command {
                                 PlannedChange.remove(
                                         "volume",
                                         each.name(),
-                                        (each.reachable() ? "with its data on " : "its claim on ")
-                                                + each.claim().hostname()))
+                                        each.reachable()
+                                                ? Phrase.of(
+                                                        "volume.remove",
+                                                        "with its data on {0}",
+                                                        each.claim().hostname())
+                                                : Phrase.of(
+                                                        "volume.remove-claim",
+                                                        "its claim on {0}",
+                                                        each.claim().hostname())))
                 .guarded(() ->
                         call.risks()
                                 .accept("the data in " + names + " will be lost", Risk.DATA_LOSS))
@@ -107,10 +115,11 @@ final class VolumeRm implements Command {
                                 PlannedChange.remove(
                                         "copy",
                                         each.id(),
-                                        "of volume "
-                                                + each.volume()
-                                                + " on "
-                                                + each.node().hostname()))
+                                        Phrase.of(
+                                                "volume.remove-copy",
+                                                "of volume {0} on {1}",
+                                                each.volume(),
+                                                each.node().hostname())))
                 .guarded(() ->
                         call.risks()
                                 .accept(

@@ -16,6 +16,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.SnapshotChoice;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -53,10 +54,11 @@ final class VolumeSnapshots implements Command {
                         PlannedChange.create(
                                 "job",
                                 "belt-restic",
-                                "lists the snapshots of "
-                                        + job.volume()
-                                        + " on "
-                                        + node.hostname()))
+                                Phrase.of(
+                                        "volume.snapshots",
+                                        "lists the snapshots of {0} on {1}",
+                                        job.volume(),
+                                        node.hostname())))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         SnapshotChoice snapshots =

@@ -12,6 +12,7 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ public record ObjectPlan(
                                         "node", name, "is not in this cluster: left out"));
                         return;
                     }
-                    List<String> differences =
+                    List<Phrase> differences =
                             SpecDiff.lines(node.spec(), wanted.applyTo(node.spec()));
                     changes.add(PlannedChange.ofFields("node", name, differences));
                     if (!differences.isEmpty()) {

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.Collection;
 import java.util.Comparator;
@@ -70,18 +71,21 @@ public record Relocation(
     /// @param service empty for a claimed volume that none uses
     public record Data(LocalMount mount, String service, String node) {
         private PlannedChange planned(boolean stops) {
+            Phrase effect =
+                    stops
+                            ? Phrase.of("data.service-stops", ": service {0} stops", service)
+                            : Phrase.of(
+                                    "data.service-continues",
+                                    ": service {0} continues without its content",
+                                    service);
             return PlannedChange.update(
                     mount.type(),
                     mount.source(),
-                    "stays behind on "
-                            + node
-                            + (service.isEmpty()
-                                    ? ""
-                                    : ": service "
-                                            + service
-                                            + (stops
-                                                    ? " stops"
-                                                    : " continues without its content")));
+                    Phrase.of(
+                            "data.stays",
+                            "stays behind on {0}{1}",
+                            node,
+                            effect.when(!service.isEmpty())));
         }
 
         private String text() {
@@ -108,9 +112,15 @@ public record Relocation(
                             .map(each -> ", with " + each.text())
                             .collect(Collectors.joining());
             return PlannedChange.update(
-                    tasks.isEmpty() ? "service" : "task",
-                    tasks.isEmpty() ? service : Risks.named(tasks),
-                    "no other place than " + node + " (" + reason + ")" + with);
+                            tasks.isEmpty() ? "service" : "task",
+                            tasks.isEmpty() ? service : Risks.named(tasks),
+                            Phrase.of(
+                                    "task.stranded",
+                                    "no other place than {0} ({1}){2}",
+                                    node,
+                                    Phrase.note(reason),
+                                    Phrase.note(with)))
+                    .binding(tasks, reason.equals(WAITS));
         }
 
         /// Whether they could go if their volumes did.
@@ -147,7 +157,9 @@ public record Relocation(
 
     public List<PlannedChange> planned() {
         Comparator<PlannedChange> order =
-                Comparator.comparing(PlannedChange::line, NaturalOrder.INSTANCE);
+                Comparator.comparing(
+                        each -> each.kind() + " " + each.name() + " " + each.detail().data(),
+                        NaturalOrder.INSTANCE);
         return Stream.concat(
                         data.stream()
                                 .map(each ->

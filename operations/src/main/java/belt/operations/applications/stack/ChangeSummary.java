@@ -1,10 +1,10 @@
 package belt.operations.applications.stack;
 
-import belt.client.ServiceSummary;
 import belt.core.ShellWords;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.ServiceValues;
+import belt.operations.workspace.plan.Phrase;
 import belt.spec.ServiceField;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /// Describes the fields in which two specs differ in the words of `belt.yaml`, short enough for one line.
 record ChangeSummary(ServiceSpec before, ServiceSpec after) {
+    private static final Phrase UNSET = Phrase.of("setting.unset", "none");
+
     /// All fields, starting with those that have a short key in `belt.yaml`.
     static final List<ServiceField> ORDER =
             Stream.concat(
@@ -30,14 +32,14 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
                     .distinct()
                     .toList();
 
-    List<String> words() {
+    List<Phrase> words() {
         return ORDER.stream()
                 .filter(field -> !field.isSame(before, after))
                 .map(this::describe)
                 .toList();
     }
 
-    private String describe(ServiceField field) {
+    private Phrase describe(ServiceField field) {
         return switch (field) {
             case LABELS -> EntryField.LABELS.describe(before, after);
             case ENV -> EntryField.ENV.describe(before, after);
@@ -46,28 +48,36 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
             case MODE ->
                     before.mode() instanceof ServiceMode.Replicated
                                     && after.mode() instanceof ServiceMode.Replicated
-                            ? "replicas " + before.replicas() + " → " + after.replicas()
-                            : "mode "
-                                    + ServiceSummary.describeMode(before)
-                                    + " → "
-                                    + ServiceSummary.describeMode(after);
+                            ? ServicePhrases.scaling(before.replicas(), after.replicas())
+                            : Phrase.of(
+                                    "service.mode",
+                                    "mode {0} → {1}",
+                                    ServicePhrases.mode(before),
+                                    ServicePhrases.mode(after));
             default -> {
                 String key = PartialOwnership.key(field, after);
                 yield findValue(field, after)
                         .map(value ->
-                                key + " " + findValue(field, before).orElse("none") + " → " + value)
-                        .orElse((field.isSet(after) ? "" : "without ") + key);
+                                Phrase.of(
+                                        "setting.changed",
+                                        "{0} {1} → {2}",
+                                        key,
+                                        findValue(field, before).orElse(UNSET),
+                                        value))
+                        .orElse(
+                                field.isSet(after)
+                                        ? Phrase.value(key)
+                                        : Phrase.of("setting.cleared", "without {0}", key));
             }
         };
     }
 
     /// The value of a short key. Other values are long, or may contain secrets.
-    static Optional<String> findValue(ServiceField field, ServiceSpec spec) {
-        Optional<String> value =
+    static Optional<Phrase> findValue(ServiceField field, ServiceSpec spec) {
+        Optional<?> value =
                 switch (field) {
                     case IMAGE -> Optional.of(spec.image());
-                    case PRIVATE_PORTS ->
-                            Optional.of(String.join(", ", PortExposure.describe(spec)));
+                    case PRIVATE_PORTS -> Optional.of(ServicePhrases.privatePorts(spec));
                     case ARGUMENTS -> Optional.of(command(spec.container().args()));
                     case ENTRYPOINT ->
                             spec.exec() ? Optional.of(command(spec.command())) : Optional.empty();
@@ -76,7 +86,7 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
                             Optional.of(Double.toString(spec.task().limits().nanoCpus() / 1e9));
                     default -> Optional.empty();
                 };
-        return value.map(text -> text.isEmpty() ? "none" : text);
+        return value.map(Phrase::value).map(each -> each.isEmpty() ? UNSET : each);
     }
 
     private static String command(List<String> words) {

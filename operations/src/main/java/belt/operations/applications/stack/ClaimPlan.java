@@ -6,13 +6,15 @@ import belt.model.ServiceVolumes;
 import belt.model.UpdateOrder;
 import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What a deployment does to claims. Changes nothing.
@@ -145,15 +147,24 @@ public record ClaimPlan(
     }
 
     private static StackStep step(String name, VolumeGroup group, VolumeState state) {
-        String users =
-                group.services().stream()
-                        .filter(each -> each.uses(name))
-                        .map(each ->
-                                each.maxTasks() > 1 && !ServiceVolumes.isPerSlot(name)
-                                        ? "all replicas of " + each.service()
-                                        : each.service())
-                        .sorted()
-                        .collect(Collectors.joining(", "));
+        Predicate<ServiceVolumes> shares =
+                each -> each.maxTasks() > 1 && !ServiceVolumes.isPerSlot(name);
+        // Saved plans contain this order.
+        Comparator<ServiceVolumes> order =
+                Comparator.comparing(each -> (shares.test(each) ? "all " : "") + each.service());
+        Phrase users =
+                Phrase.value(
+                        group.services().stream()
+                                .filter(each -> each.uses(name))
+                                .sorted(order)
+                                .map(each ->
+                                        shares.test(each)
+                                                ? Phrase.of(
+                                                        "claim.replicas",
+                                                        "all replicas of {0}",
+                                                        each.service())
+                                                : Phrase.value(each.service()))
+                                .toList());
         if (state.isClaimed(name)) {
             List<String> nodes =
                     state.claimsOf(name).stream()
@@ -168,17 +179,16 @@ public record ClaimPlan(
                     "claim",
                     name,
                     "keeps "
-                            + users
+                            + users.text()
                             + (nodes.isEmpty() ? " with the data" : " on " + Risks.named(nodes)));
         }
         return new StackStep.Claim(
                 name,
-                "keeps "
-                        + users
-                        + state.holders(name).stream()
-                                .findFirst()
-                                .map(node -> " on " + node.name())
-                                .orElse(" with the data"),
+                state.holders(name).stream()
+                        .findFirst()
+                        .map(node ->
+                                Phrase.of("claim.existing", "keeps {0} on {1}", users, node.name()))
+                        .orElse(Phrase.of("claim.new", "keeps {0} with the data", users)),
                 group);
     }
 

@@ -3,13 +3,13 @@ package belt.operations.applications.stack;
 import belt.client.PublishedPort;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
+import belt.operations.workspace.plan.Phrase;
 import belt.spec.ServiceField;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -90,17 +90,20 @@ record EntryField<T>(
     }
 
     /// For example `env -OLD ~CHANGED +NEW`.
-    String describe(ServiceSpec before, ServiceSpec after) {
-        var words = new StringJoiner(" ").add(field.key());
+    Phrase describe(ServiceSpec before, ServiceSpec after) {
+        var words = new ArrayList<>(List.of(Phrase.value(field.key())));
         Map<String, T> remaining = byName(after);
         for (T entry : reader.apply(before)) {
             T next = remaining.remove(name.apply(entry));
             if (!entry.equals(next)) {
-                words.add((next == null ? "-" : "~") + name.apply(entry));
+                words.add(
+                        next == null
+                                ? Phrase.of("entry.removed", "-{0}", name.apply(entry))
+                                : Phrase.of("entry.changed", "~{0}", name.apply(entry)));
             }
         }
-        remaining.keySet().forEach(added -> words.add("+" + added));
-        return words.toString();
+        remaining.keySet().forEach(added -> words.add(Phrase.of("entry.added", "+{0}", added)));
+        return Phrase.join(" ", words);
     }
 
     private Map<String, T> byName(ServiceSpec spec) {

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.model.HostAccess;
 import belt.model.ServiceSpec;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +22,12 @@ public final class HostAccessPlan {
         }
         var lines = new ArrayList<>(change.fields());
         lines.addFirst(
-                "! host access: "
-                        + String.join(", ", access)
-                        + (isRestricted(spec) ? " (needs the role admin)" : ""));
+                Phrase.of(
+                        "host-access",
+                        "! host access: {0}{1}",
+                        access,
+                        Phrase.of("host-access.admin", " (needs the role admin)")
+                                .when(isRestricted(spec))));
         return change.with(lines);
     }
 

@@ -56,7 +56,7 @@ public record PartialOwnership(Set<String> given, AppliedService last) implement
         }
         if (field.isSet(live)) {
             ChangeSummary.findValue(field, live)
-                    .ifPresent(value -> kept.accept(key(field, live) + " " + value));
+                    .ifPresent(value -> kept.accept(key(field, live) + " " + value.text()));
         }
         return false;
     }

@@ -107,11 +107,6 @@ public record PortExposure(ServiceSpec spec, List<PrivatePort> stillPublic) {
         return warnings.stream().distinct().toList();
     }
 
-    /// The private ports of a service, for its line in a plan.
-    public static List<String> describe(ServiceSpec spec) {
-        return spec.privatePorts().stream().map(port -> port + " on its node only").toList();
-    }
-
     /// The public ports of a spec that are private or unpublished in the live service. A public port that is only renumbered does not count.
     static Stream<PortConfig> opened(ServiceSpec live, ServiceSpec wanted) {
         return wanted.ports().stream().filter(port -> !isPublic(port, live));

@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.model.ServiceSpec;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +20,12 @@ public final class Reconciler {
     /// @param foreign the settings that somebody else has made and that stay, a few words each
     public record Result(ServiceSpec live, ServiceSpec spec, List<String> foreign) {
         /// The removed and added values, a line each; empty if nothing changes.
-        public List<String> lines() {
+        public List<Phrase> lines() {
             return SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
         }
 
         /// The same difference in a few words for each setting.
-        public List<String> changes() {
+        public List<Phrase> changes() {
             return new ChangeSummary(withoutMarks(live), withoutMarks(spec)).words();
         }
     }

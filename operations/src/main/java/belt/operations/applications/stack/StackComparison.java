@@ -9,6 +9,7 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.model.schedule.Schedule;
+import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -140,7 +141,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         StackChecks.requireSameMode(
                 wanted.source().place(ObjectName.service(spec.name())), before.spec(), spec);
         Map<String, String> networks = live.networkNames();
-        List<String> differences =
+        List<Phrase> differences =
                 Reconciler.reconcile(
                                 before.spec().withNetworkNames(networks),
                                 spec.withNetworkNames(networks),

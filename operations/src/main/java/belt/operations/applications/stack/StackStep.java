@@ -20,6 +20,7 @@ import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.JobStart;
 import belt.operations.applications.service.ResourceKind;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.spec.json.SpecCodec;
@@ -28,10 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// One step of a {@link StackPlan}.
 public sealed interface StackStep extends Step<StackRun> {
@@ -65,7 +63,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record BuildImage(ServiceBuild build) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("image", build.image(), build.describe());
+            return PlannedChange.create("image", build.image(), Phrase.note(build.describe()));
         }
 
         @Override
@@ -77,7 +75,8 @@ public sealed interface StackStep extends Step<StackRun> {
     record ShipFiles(String path, String description, BindImage content) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("bind", path, description);
+            return PlannedChange.create("bind", path, Phrase.note(description))
+                    .binding(content.image().name());
         }
 
         @Override
@@ -92,10 +91,9 @@ public sealed interface StackStep extends Step<StackRun> {
             return PlannedChange.create(
                     "network",
                     spec.name(),
-                    Stream.concat(
-                                    Stream.of(spec.driver()),
-                                    spec.ranges().stream().map(NetworkSpec.Range::subnet))
-                            .collect(Collectors.joining(", ")));
+                    Phrase.list(
+                            spec.driver(),
+                            spec.ranges().stream().map(NetworkSpec.Range::subnet).toList()));
         }
 
         @Override
@@ -117,7 +115,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record UnlikeNetwork(String name, List<String> differences) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.keep("network", name, "").with(List.of(difference()));
+            return PlannedChange.keep("network", name, "").with(List.of(Phrase.note(difference())));
         }
 
         @Override
@@ -154,7 +152,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record RelabelFile(SharedFile file, Map<String, String> labels) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update(file.kind().word(), file.name(), "labels");
+            return PlannedChange.update(file.kind().word(), file.name(), Phrase.note("labels"));
         }
 
         @Override
@@ -171,18 +169,23 @@ public sealed interface StackStep extends Step<StackRun> {
     record CreateService(ServiceSpec spec) implements StackStep {
         @Override
         public PlannedChange planned() {
-            var words = new StringJoiner(", ");
-            words.add(
+            Phrase program =
                     BackupSpecs.findVolume(spec)
-                            .map(volume -> "backups of " + volume)
+                            .map(volume -> Phrase.of("service.backups", "backups of {0}", volume))
                             .orElse(
-                                    spec.labels()
-                                            .getOrDefault(StackSpec.IMAGE_LABEL, spec.program())));
-            words.add(ServiceSummary.describeMode(spec));
-            PublishedPort.in(spec).forEach(port -> words.add(port.toString()));
-            PortExposure.describe(spec).forEach(words::add);
+                                    Phrase.value(
+                                            spec.labels()
+                                                    .getOrDefault(
+                                                            StackSpec.IMAGE_LABEL,
+                                                            spec.program())));
+            Phrase detail =
+                    Phrase.list(
+                            program,
+                            ServicePhrases.mode(spec),
+                            PublishedPort.in(spec),
+                            ServicePhrases.privatePorts(spec));
             return HostAccessPlan.highlight(
-                    PlannedChange.create("service", spec.name(), words.toString()), spec);
+                    PlannedChange.create("service", spec.name(), detail), spec);
         }
 
         @Override
@@ -208,15 +211,16 @@ public sealed interface StackStep extends Step<StackRun> {
     }
 
     /// @param differences the lines that the plan shows
-    record UpdateService(String id, ServiceSpec spec, List<String> differences)
+    record UpdateService(String id, ServiceSpec spec, List<Phrase> differences)
             implements StackStep {
         /// The plan line for an unchanged spec, which resumes a paused update when it is sent again.
-        public static final String RESUME = "resume the paused update";
+        public static final Phrase RESUME = Phrase.of("service.resume", "resume the paused update");
 
         @Override
         public PlannedChange planned() {
             return HostAccessPlan.highlight(
-                    PlannedChange.update("service", spec.name(), "").with(differences), spec);
+                    PlannedChange.update("service", spec.name(), "").with(differences).binding(id),
+                    spec);
         }
 
         @Override
@@ -252,7 +256,8 @@ public sealed interface StackStep extends Step<StackRun> {
     record RerunJob(ServiceSummary job) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("job", job.name(), "run again: its last run failed");
+            return PlannedChange.update(
+                    "job", job.name(), Phrase.note("run again: its last run failed"));
         }
 
         @Override
@@ -271,7 +276,8 @@ public sealed interface StackStep extends Step<StackRun> {
             implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.keep("wait", "", "until " + dependency.text());
+            return PlannedChange.of(PlannedChange.Action.WAIT, "wait", "", dependency.planned())
+                    .binding(dependency.required());
         }
 
         @Override
@@ -300,7 +306,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record RemoveService(String id, String name) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove("service", name, "");
+            return PlannedChange.remove("service", name, "").binding(id);
         }
 
         @Override
@@ -317,7 +323,7 @@ public sealed interface StackStep extends Step<StackRun> {
     record RemoveFile(SharedFile file) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove(file.kind().word(), file.name(), "");
+            return PlannedChange.remove(file.kind().word(), file.name(), "").binding(file.id());
         }
 
         @Override
@@ -335,7 +341,7 @@ public sealed interface StackStep extends Step<StackRun> {
 
         @Override
         public PlannedChange planned() {
-            return PlannedChange.remove("network", name, "");
+            return PlannedChange.remove("network", name, "").binding(id);
         }
 
         @Override
@@ -371,7 +377,7 @@ public sealed interface StackStep extends Step<StackRun> {
     }
 
     /// A volume that becomes claimed.
-    record Claim(String volume, String effect, VolumeGroup group) implements StackStep {
+    record Claim(String volume, Phrase effect, VolumeGroup group) implements StackStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create("claim", volume, effect);
@@ -392,7 +398,10 @@ public sealed interface StackStep extends Step<StackRun> {
             return PlannedChange.remove(
                     "claim",
                     claim.volume(),
-                    "the data stays on " + claim.hostname() + ", and tasks may start elsewhere");
+                    Phrase.of(
+                            "claim.release",
+                            "the data stays on {0}, and tasks may start elsewhere",
+                            claim.hostname()));
         }
 
         @Override
@@ -412,7 +421,8 @@ public sealed interface StackStep extends Step<StackRun> {
             return PlannedChange.update(
                     "claim",
                     String.join(", ", reassignment.volumes()),
-                    "moves to " + reassignment.to() + " without its data");
+                    Phrase.of(
+                            "claim.reassign", "moves to {0} without its data", reassignment.to()));
         }
 
         @Override
@@ -497,7 +507,8 @@ public sealed interface StackStep extends Step<StackRun> {
     record RestoreRelease(String stack, ReleaseState seen) implements StackStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("stack", stack, "roll back to the previous release");
+            return PlannedChange.update(
+                    "stack", stack, Phrase.note("roll back to the previous release"));
         }
 
         @Override

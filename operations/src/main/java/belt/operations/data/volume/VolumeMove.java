@@ -10,6 +10,7 @@ import belt.model.Availability;
 import belt.model.RestartCondition;
 import belt.operations.applications.relocation.LocalMount;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,14 +29,16 @@ public record VolumeMove(ClaimedVolume volume, String to) {
         return PlannedChange.update(
                 "volume",
                 volume.name(),
-                volume.claim().hostname()
-                        + " → "
-                        + to
-                        + (stopped.isEmpty()
-                                ? ""
-                                : "; "
-                                        + String.join(", ", stopped)
-                                        + " stopped while the last changes are copied"));
+                Phrase.of(
+                        "volume.move",
+                        "{0} → {1}{2}",
+                        volume.claim().hostname(),
+                        to,
+                        Phrase.of(
+                                        "volume.move-stops",
+                                        "; {0} stopped while the last changes are copied",
+                                        stopped)
+                                .when(!stopped.isEmpty())));
     }
 
     /// The volumes that go together with one: a task runs on one node, so all of its volumes have to be there.

@@ -204,7 +204,9 @@ public final class KeptRules {
                     "the cluster has no belt-managed firewall at "
                             + provider
                             + "; if you use your own, "
-                            + new RuleChange(provider, purpose, wanted, wanted, List.of()).words());
+                            + new RuleChange(provider, purpose, wanted, wanted, List.of())
+                                    .words()
+                                    .text());
         }
     }
 

@@ -1,5 +1,6 @@
 package belt.operations.machines.firewall;
 
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
 import belt.provider.FirewallRule;
@@ -43,25 +44,27 @@ public record RuleChange(
         return PlannedChange.of(action, "firewall", provider, words());
     }
 
-    String words() {
-        var parts = new ArrayList<String>();
-        bySource(added).forEach((from, ports) -> parts.add("open " + ports + " to " + from));
-        bySource(removed).forEach((from, ports) -> parts.add("close " + ports + " to " + from));
-        return String.join("; ", parts);
+    Phrase words() {
+        var parts = new ArrayList<Phrase>();
+        bySource(added)
+                .forEach((from, ports) ->
+                        parts.add(Phrase.of("firewall.open", "open {0} to {1}", ports, from)));
+        bySource(removed)
+                .forEach((from, ports) ->
+                        parts.add(Phrase.of("firewall.close", "close {0} to {1}", ports, from)));
+        return Phrase.join("; ", parts);
     }
 
     /// ICMP comes with the ports, and is named only where it is all that changes.
-    private static Map<String, String> bySource(List<FirewallRule> rules) {
+    private static Map<Phrase, Set<String>> bySource(List<FirewallRule> rules) {
         boolean anyPort = rules.stream().anyMatch(rule -> rule.protocol() != Protocol.ICMP);
-        var ports = new LinkedHashMap<String, Set<String>>();
+        var ports = new LinkedHashMap<Phrase, Set<String>>();
         for (FirewallRule rule : rules) {
             if (rule.protocol() != Protocol.ICMP || !anyPort) {
                 ports.computeIfAbsent(source(rule), _ -> new LinkedHashSet<>()).add(ports(rule));
             }
         }
-        var words = new LinkedHashMap<String, String>();
-        ports.forEach((from, all) -> words.put(from, String.join(", ", all)));
-        return words;
+        return ports;
     }
 
     private static String ports(FirewallRule rule) {
@@ -70,10 +73,13 @@ public record RuleChange(
                 : new PortRange(rule.protocol(), rule.fromPort(), rule.toPort()).toString();
     }
 
-    private static String source(FirewallRule rule) {
+    private static Phrase source(FirewallRule rule) {
         return switch (rule.from()) {
-            case Source.Cluster _ -> "members";
-            case Source.Range range -> range.isEverybody() ? "everybody" : range.cidr();
+            case Source.Cluster _ -> Phrase.of("source.members", "members");
+            case Source.Range range ->
+                    range.isEverybody()
+                            ? Phrase.of("source.everybody", "everybody")
+                            : Phrase.value(range.cidr());
         };
     }
 }

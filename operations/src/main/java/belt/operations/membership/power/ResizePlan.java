@@ -3,6 +3,7 @@ package belt.operations.membership.power;
 import belt.core.BeltException;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.CreateRequest;
@@ -168,14 +169,18 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
                         changes.stream()
                                 .map(change ->
                                         PlannedChange.update(
-                                                "machine",
-                                                change.machine().name(),
-                                                change.machine().size()
-                                                        + " → "
-                                                        + change.size().text()
-                                                        + (change.down()
-                                                                ? "  stops for it and starts again"
-                                                                : ""))),
+                                                        "machine",
+                                                        change.machine().name(),
+                                                        Phrase.of(
+                                                                "machine.resize",
+                                                                "{0} → {1}{2}",
+                                                                change.machine().size(),
+                                                                change.size().text(),
+                                                                Phrase.of(
+                                                                                "machine.resize-stops",
+                                                                                "  stops for it and starts again")
+                                                                        .when(change.down())))
+                                                .binding(change.machine().id())),
                         same.stream()
                                 .map(machine ->
                                         PlannedChange.keep(

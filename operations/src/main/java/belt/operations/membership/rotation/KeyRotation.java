@@ -2,6 +2,7 @@ package belt.operations.membership.rotation;
 
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
@@ -74,7 +75,7 @@ public final class KeyRotation {
 
         @Override
         public PlannedChange planned() {
-            return PlannedChange.update("key", kind.word(), kind.effect());
+            return PlannedChange.update("key", kind.word(), Phrase.note(kind.effect()));
         }
 
         @Override

@@ -12,6 +12,7 @@ import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -45,7 +46,7 @@ public record ManagerUpgradePlan(
     /// @param node as the cluster knows it when the plan is made
     /// @param change its new size; null if it keeps its size
     /// @param update what provisioning would change on it; empty if nothing
-    public record Step(Machine machine, NodeSummary node, @Nullable Change change, String update)
+    public record Step(Machine machine, NodeSummary node, @Nullable Change change, Phrase update)
             implements belt.operations.workspace.plan.Step<ManagerUpgrade.Turn> {
         /// Whether an earlier upgrade did not end.
         boolean interrupted() {
@@ -77,20 +78,18 @@ public record ManagerUpgradePlan(
 
         @Override
         public PlannedChange planned() {
-            var parts = new ArrayList<String>();
-            if (interrupted()) {
-                parts.add("finish an interrupted upgrade");
-            }
-            if (change != null) {
-                parts.add(machine.size() + " → " + change.size().text());
-            }
-            if (!update.isEmpty()) {
-                parts.add(update);
-            }
-            if (machine.state() == MachineState.STOPPED) {
-                parts.add("is stopped now");
-            }
-            return PlannedChange.update("manager", machine.name(), String.join(", ", parts));
+            return PlannedChange.update(
+                    "manager",
+                    machine.name(),
+                    Phrase.list(
+                            Phrase.of("upgrade.finish", "finish an interrupted upgrade")
+                                    .when(interrupted()),
+                            change == null
+                                    ? Phrase.NONE
+                                    : Phrase.transition(machine.size(), change.size().text()),
+                            update,
+                            Phrase.of("upgrade.stopped", "is stopped now")
+                                    .when(machine.state() == MachineState.STOPPED)));
         }
     }
 
@@ -121,7 +120,7 @@ public record ManagerUpgradePlan(
         if (resize != null) {
             resize.changes().forEach(change -> changes.put(change.machine().name(), change));
         }
-        Map<String, String> updates = pending.of(machines);
+        Map<String, Phrase> updates = pending.of(machines);
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -131,7 +130,7 @@ public record ManagerUpgradePlan(
                             machine,
                             node,
                             changes.get(machine.name()),
-                            updates.getOrDefault(machine.name(), ""));
+                            updates.getOrDefault(machine.name(), Phrase.NONE));
             if (step.interrupted() || step.changesMachine()) {
                 steps.add(step);
             } else {

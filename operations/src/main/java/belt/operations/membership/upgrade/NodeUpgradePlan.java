@@ -10,6 +10,7 @@ import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
 import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -44,7 +45,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     ///
     /// @param update what provisioning would change on it; empty if nothing
     /// @param newer what its package source has newer, of what is to be upgraded
-    public record Step(Machine machine, NodeSummary node, String update, Newer newer, Scope scope)
+    public record Step(Machine machine, NodeSummary node, Phrase update, Newer newer, Scope scope)
             implements belt.operations.workspace.plan.Step<NodeBatch> {
         /// Whether its containers may end, so that its tasks move before.
         boolean interrupts() {
@@ -119,43 +120,44 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             }
         }
 
-        private List<String> sideEffects() {
-            var effects = new ArrayList<String>();
+        private List<Phrase> sideEffects() {
+            var effects = new ArrayList<Phrase>();
             if (leftStopped()) {
-                effects.add("start the machine");
+                effects.add(Phrase.of("upgrade.start", "start the machine"));
             }
             if (restartsEngine()) {
-                effects.add("restart the engine");
+                effects.add(Phrase.of("upgrade.restart-engine", "restart the engine"));
             }
             if (rebootsIfNeeded() && !newer.reboot()) {
-                effects.add("reboot if the new packages require it");
+                effects.add(
+                        Phrase.of("upgrade.may-reboot", "reboot if the new packages require it"));
             }
             return effects;
         }
 
         @Override
         public PlannedChange planned() {
-            var parts = new ArrayList<String>();
-            if (interrupted() || restarting()) {
-                parts.add("finish an interrupted upgrade");
-            }
-            if (!update.isEmpty()) {
-                parts.add(update);
-            }
-            if (!newer.engine().isEmpty()) {
-                parts.add("engine " + node.engineVersion() + " → " + newer.engine());
-            }
-            if (newer.packages() > 0) {
-                parts.add(newer.packages() + " packages");
-            }
-            if (!newer.removals().isEmpty()) {
-                parts.add("remove " + String.join(" ", newer.removals()));
-            }
-            if (scope.reboot() || newer.reboot()) {
-                parts.add("reboot");
-            }
-            return PlannedChange.update("node", machine.name(), String.join(", ", parts))
-                    .with(sideEffects());
+            Phrase detail =
+                    Phrase.list(
+                            Phrase.of("upgrade.finish", "finish an interrupted upgrade")
+                                    .when(interrupted() || restarting()),
+                            update,
+                            Phrase.of(
+                                            "upgrade.engine",
+                                            "engine {0} → {1}",
+                                            node.engineVersion(),
+                                            newer.engine())
+                                    .when(!newer.engine().isEmpty()),
+                            Phrase.of("upgrade.packages", "{0} packages", newer.packages())
+                                    .when(newer.packages() > 0),
+                            Phrase.of(
+                                            "upgrade.remove",
+                                            "remove {0}",
+                                            Phrase.join(" ", newer.removals()))
+                                    .when(!newer.removals().isEmpty()),
+                            Phrase.of("upgrade.reboot", "reboot")
+                                    .when(scope.reboot() || newer.reboot()));
+            return PlannedChange.update("node", machine.name(), detail).with(sideEffects());
         }
     }
 
@@ -170,7 +172,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             Scope scope)
             throws InterruptedException {
         Map<String, NodeSummary> byName = MachineNodes.of(cluster, nodes).byName();
-        Map<String, String> updates = pending.of(machines);
+        Map<String, Phrase> updates = pending.of(machines);
         List<Machine> asked =
                 machines.stream()
                         .filter(each -> !isLeftStopped(each, byName.get(each.name())))
@@ -190,7 +192,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                     new Step(
                             machine,
                             node,
-                            updates.getOrDefault(machine.name(), ""),
+                            updates.getOrDefault(machine.name(), Phrase.NONE),
                             newer.getOrDefault(machine.name(), Newer.NOTHING),
                             scope);
             if (step.isNeeded()) {

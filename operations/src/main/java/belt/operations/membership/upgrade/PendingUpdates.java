@@ -7,6 +7,7 @@ import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
+import belt.operations.workspace.plan.Phrase;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.SshClient;
@@ -19,13 +20,14 @@ import java.util.Map;
 
 /// Asks machines what provisioning would change on them, and which packages are newer.
 public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int parallel) {
-    private static final String UNKNOWN = "update beltd and its settings";
+    private static final Phrase UNKNOWN =
+            Phrase.of("upgrade.settings", "update beltd and its settings");
 
     /// By the names of the machines that are not up to date. One that cannot be asked is among them.
     ///
     /// @throws BeltException if the node bundle is damaged
-    Map<String, String> of(List<Machine> machines) throws InterruptedException {
-        var updates = new HashMap<String, String>();
+    Map<String, Phrase> of(List<Machine> machines) throws InterruptedException {
+        var updates = new HashMap<String, Phrase>();
         for (Outcome<Plan> outcome : provisioning.pending(machines)) {
             switch (outcome) {
                 case Outcome.Done<Plan>(var name, var plan) -> {
@@ -44,12 +46,12 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
         return updates;
     }
 
-    private static String describe(Plan plan) {
+    private static Phrase describe(Plan plan) {
         for (Step step : plan.steps()) {
             if (step instanceof Step.InstallBundle(var bundle, _, String base)) {
                 return base.isEmpty() || base.equals(bundle.version())
-                        ? "another build of beltd " + bundle.version()
-                        : "beltd " + base + " → " + bundle.version();
+                        ? Phrase.of("upgrade.build", "another build of beltd {0}", bundle.version())
+                        : Phrase.of("upgrade.beltd", "beltd {0} → {1}", base, bundle.version());
             }
         }
         return UNKNOWN;

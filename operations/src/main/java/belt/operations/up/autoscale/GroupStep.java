@@ -3,6 +3,7 @@ package belt.operations.up.autoscale;
 import belt.core.NameRanges;
 import belt.model.state.GroupAction;
 import belt.operations.up.clusterfile.Group;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
@@ -66,10 +67,15 @@ public record GroupStep(
 
     PlannedChange planned() {
         return switch (kind) {
-            case LABEL -> PlannedChange.update("node", NameRanges.of(names), "labels of its group");
-            case ADD -> PlannedChange.create("machine", NameRanges.of(names), reason);
+            case LABEL ->
+                    PlannedChange.update(
+                            "node", NameRanges.of(names), Phrase.note("labels of its group"));
+            case ADD ->
+                    PlannedChange.create("machine", NameRanges.of(names), Phrase.note(reason))
+                            .binding(kind);
             case FINISH_REMOVAL, REMOVE_DEAD, REMOVE_IDLE ->
-                    PlannedChange.remove("machine", NameRanges.of(names), reason);
+                    PlannedChange.remove("machine", NameRanges.of(names), Phrase.note(reason))
+                            .binding(kind);
         };
     }
 }

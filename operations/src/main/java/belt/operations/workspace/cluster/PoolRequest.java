@@ -1,6 +1,7 @@
 package belt.operations.workspace.cluster;
 
 import belt.net.Cidr;
+import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -76,6 +77,15 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
     }
 
     /// `10.200.0.0/16, mask length 26`: what is asked for.
+    /// The end of the plan's line that creates a cluster.
+    public Phrase planned() {
+        Phrase mask =
+                Phrase.of("pool.mask", "mask length {0}", maskLength.orElse(0))
+                        .when(maskLength.isPresent());
+        return Phrase.of("pool", ", address pool {0}", Phrase.list(ranges, mask))
+                .when(!equals(NONE));
+    }
+
     @Override
     public String toString() {
         var words = new ArrayList<>(ranges.stream().map(Cidr::toString).toList());

@@ -1,21 +1,25 @@
 package belt.operations.workspace.plan;
 
+import belt.core.Secret;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a command does to one thing.
+/// What a command does to one thing. Saved plans compare its action, kind, name and inputs, and the data of its phrases. A detail that is
+/// passed as a string is a value, so it must not contain wording.
 ///
 /// @param kind of the thing: `machine`
 /// @param name which one; empty where it is about no single one
 /// @param detail what else there is to say
 /// @param fields what exactly differs, a line each
+/// @param inputs what else determines the change; never printed, and saved only as a digest
 /// @param kindWidth to which the kind is padded, where a plan has many kinds
 public record PlannedChange(
         Action action,
         String kind,
         String name,
-        String detail,
-        List<String> fields,
+        Phrase detail,
+        List<Phrase> fields,
+        List<Secret> inputs,
         int kindWidth) {
     /// That of `firewall`.
     private static final int ALIGNED = 8;
@@ -30,6 +34,8 @@ public record PlannedChange(
         UPDATE("~", "change"),
         /// Made, and removed again before the command ends.
         TRY("±", "change"),
+        /// Changes nothing, but holds up the following steps.
+        WAIT("=", "keep"),
         KEEP("=", "keep");
 
         private final String sign;
@@ -46,48 +52,76 @@ public record PlannedChange(
         }
     }
 
-    public static PlannedChange of(Action action, String kind, String name, String detail) {
-        return new PlannedChange(action, kind, name, detail, List.of(), 0);
+    public static PlannedChange of(Action action, String kind, String name, Phrase detail) {
+        return new PlannedChange(action, kind, name, detail, List.of(), List.of(), 0);
     }
 
-    public static PlannedChange create(String kind, String name, String detail) {
+    public static PlannedChange create(String kind, String name, Phrase detail) {
         return of(Action.CREATE, kind, name, detail);
     }
 
-    public static PlannedChange remove(String kind, String name, String detail) {
+    public static PlannedChange create(String kind, String name, String value) {
+        return create(kind, name, Phrase.value(value));
+    }
+
+    public static PlannedChange remove(String kind, String name, Phrase detail) {
         return of(Action.REMOVE, kind, name, detail);
     }
 
-    public static PlannedChange update(String kind, String name, String detail) {
+    public static PlannedChange remove(String kind, String name, String value) {
+        return remove(kind, name, Phrase.value(value));
+    }
+
+    public static PlannedChange update(String kind, String name, Phrase detail) {
         return of(Action.UPDATE, kind, name, detail);
     }
 
-    public static PlannedChange keep(String kind, String name, String detail) {
-        return of(Action.KEEP, kind, name, detail);
+    public static PlannedChange update(String kind, String name, String value) {
+        return update(kind, name, Phrase.value(value));
+    }
+
+    /// Saved plans ignore what is kept.
+    public static PlannedChange keep(String kind, String name, String note) {
+        return of(Action.KEEP, kind, name, Phrase.note(note));
     }
 
     /// An update, unless no field differs.
-    public static PlannedChange ofFields(String kind, String name, List<String> fields) {
-        return of(fields.isEmpty() ? Action.KEEP : Action.UPDATE, kind, name, "").with(fields);
+    public static PlannedChange ofFields(String kind, String name, List<Phrase> fields) {
+        return of(fields.isEmpty() ? Action.KEEP : Action.UPDATE, kind, name, Phrase.NONE)
+                .with(fields);
     }
 
-    public PlannedChange with(List<String> differences) {
+    public PlannedChange with(List<Phrase> differences) {
+        return new PlannedChange(action, kind, name, detail, differences, inputs, kindWidth);
+    }
+
+    /// Adds inputs that the lines do not show.
+    ///
+    /// @param values their string form must be the same in every process
+    public PlannedChange binding(Object... values) {
+        Stream<Secret> more =
+                Stream.of(values)
+                        .map(value ->
+                                value instanceof Secret secret
+                                        ? secret
+                                        : Secret.of(value.toString()));
         return new PlannedChange(
                 action,
                 kind,
                 name,
                 detail,
-                differences.stream().map(String::strip).toList(),
+                fields,
+                Stream.concat(inputs.stream(), more).toList(),
                 kindWidth);
     }
 
     /// The same with its name in a column.
     public PlannedChange aligned() {
-        return new PlannedChange(action, kind, name, detail, fields, ALIGNED);
+        return new PlannedChange(action, kind, name, detail, fields, inputs, ALIGNED);
     }
 
     public boolean changes() {
-        return action != Action.KEEP;
+        return action != Action.KEEP && action != Action.WAIT;
     }
 
     /// `~ service web  replicas 2 → 4`.
@@ -97,12 +131,17 @@ public record PlannedChange(
                 + " "
                 + padded
                 + (name.isEmpty() ? "" : " " + name)
-                + (detail.isEmpty() ? "" : "  " + detail.replace("\n", "\\n"));
+                + (detail.isEmpty() ? "" : "  " + detail.text().replace("\n", "\\n"));
+    }
+
+    public List<String> fieldLines() {
+        return fields.stream().map(field -> field.text().strip()).toList();
     }
 
     /// Its line, and the fields below it.
     public List<String> lines() {
-        return Stream.concat(Stream.of(line()), fields.stream().map(each -> "  " + each)).toList();
+        return Stream.concat(Stream.of(line()), fieldLines().stream().map(each -> "  " + each))
+                .toList();
     }
 
     public static List<String> lines(List<PlannedChange> changes) {

@@ -166,7 +166,7 @@ class KeySupportTest {
                         FILE.formatted(
                                 "privileged: true\n    security_opt: ['seccomp:unconfined']"));
 
-        assertThat(new StackStep.CreateService(service(compose, "web")).planned().fields())
+        assertThat(new StackStep.CreateService(service(compose, "web")).planned().fieldLines())
                 .containsExactly(
                         "! host access: privileged, seccomp=unconfined (needs the role admin)");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.model.ServiceSpec;
 import belt.model.scale.Autoscale;
+import belt.operations.workspace.plan.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +30,8 @@ class ReconcilerTest {
                                         Ownership.WHOLE)
                                 .lines())
                 .hasSize(2)
-                .allSatisfy(
-                        line -> assertThat(line).contains("--port=1").doesNotContain("hunter2"));
+                .allSatisfy(line ->
+                        assertThat(line.text()).contains("--port=1").doesNotContain("hunter2"));
     }
 
     @Test
@@ -62,6 +63,7 @@ class ReconcilerTest {
                                                 AppliedService.of(
                                                         Set.of("command"), running("rm", "a b"))))
                                 .changes())
+                .map(Phrase::text)
                 .containsExactly("command rm 'a b' → rm a b");
     }
 

@@ -18,7 +18,10 @@ class PlannedChangeTest {
     @Test
     void withoutFieldsNothingChanges() {
         assertThat(PlannedChange.ofFields("node", "n1", List.of()).changes()).isFalse();
-        assertThat(PlannedChange.ofFields("node", "n1", List.of("+ Role: manager")).lines())
+        assertThat(
+                        PlannedChange.ofFields(
+                                        "node", "n1", List.of(Phrase.added("Role", "manager")))
+                                .lines())
                 .containsExactly("~ node n1", "  + Role: manager");
     }
 }

@@ -21,6 +21,7 @@ import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.CreatePlan;
@@ -178,7 +179,9 @@ final class Create implements Command {
         call.out()
                 .plan(
                         PlannedChange.create(
-                                "machine", order.name(), order.type().name() + " " + order.size()));
+                                "machine",
+                                order.name(),
+                                Phrase.join(" ", List.of(order.type().name(), order.size()))));
         plan.notes().forEach(call.out()::say);
         call.out().remark(Cost.of(plan).line());
     }

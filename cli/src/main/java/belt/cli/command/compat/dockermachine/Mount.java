@@ -10,6 +10,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.transfer.CopyPath;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.PlannedChange.Action;
 import belt.operations.workspace.state.ClusterState;
@@ -56,7 +57,7 @@ final class Mount implements Command {
                                 call.has(unmount) ? Action.REMOVE : Action.CREATE,
                                 "mount",
                                 point.toString(),
-                                call.argument(0)))
+                                Phrase.value(call.argument(0))))
                 .exit(() -> {
                     if (call.has(unmount)) {
                         return exit(

@@ -23,6 +23,7 @@ import belt.operations.workspace.cluster.MachineProblem;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.Machine;
@@ -100,7 +101,8 @@ final class Power implements Command {
         return alreadyThere(machine)
                 ? PlannedChange.keep(
                         "machine", machine.name(), "is " + MachinePower.word(machine.state()))
-                : PlannedChange.update("machine", machine.name(), change.word());
+                : PlannedChange.update("machine", machine.name(), Phrase.note(change.word()))
+                        .binding(machine.id());
     }
 
     private boolean alreadyThere(Machine machine) {

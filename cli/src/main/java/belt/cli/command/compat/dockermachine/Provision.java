@@ -11,6 +11,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.system.SystemRelease;
@@ -69,7 +70,10 @@ final class Provision implements Command {
                                 PlannedChange.update(
                                         "machine",
                                         machine.name(),
-                                        certificates ? "new TLS certificates" : "provision"))
+                                        Phrase.note(
+                                                certificates
+                                                        ? "new TLS certificates"
+                                                        : "provision")))
                 .noting(() -> {
                     if (!certificates) {
                         Repair.saySteps(call, clusterContext, machines, call.find(os));
@@ -77,7 +81,9 @@ final class Provision implements Command {
                         call.out()
                                 .plan(
                                         PlannedChange.update(
-                                                "the", "operator's certificate", "a new one"));
+                                                "the",
+                                                "operator's certificate",
+                                                Phrase.note("a new one")));
                     }
                 })
                 .checking(() -> {

@@ -17,6 +17,7 @@ import belt.operations.machines.machine.MachineRemover;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -57,7 +58,8 @@ final class Rm implements Command {
                                 PlannedChange.remove(
                                         "machine",
                                         machine.name(),
-                                        machine.provider() + " " + machine.id()))
+                                        Phrase.join(
+                                                " ", List.of(machine.provider(), machine.id()))))
                 .checking(() -> {
                     call.out()
                             .line(

@@ -11,6 +11,7 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.membership.upgrade.PackageUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -41,7 +42,9 @@ final class Upgrade implements Command {
                         machines,
                         machine ->
                                 PlannedChange.update(
-                                        "machine", machine.name(), "upgrade the engine"))
+                                        "machine",
+                                        machine.name(),
+                                        Phrase.note("upgrade the engine")))
                 .locking(clusterContext, "machine upgrade")
                 .run(() -> {
                     try (Progress progress = call.progress("upgrade")) {

@@ -10,6 +10,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.migration.ImportReport;
 import belt.operations.workspace.migration.MachineConfig;
 import belt.operations.workspace.migration.MachineStore;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +69,11 @@ final class ImportDockerMachine implements Command {
                         PlannedChange.create(
                                 "machine",
                                 config.name(),
-                                config.driverName() + " " + config.driverText("IPAddress")));
+                                Phrase.of(
+                                        "machine.import",
+                                        "{0} {1}",
+                                        config.driverName(),
+                                        config.driverText("IPAddress"))));
             } catch (MachineConfig.Unusable e) {
                 changes.add(
                         PlannedChange.keep(
