@@ -103,6 +103,7 @@ final class NodeDecoder {
 
     private static List<String> features(JsonObject json) {
         var features = new ArrayList<>(json.texts("BeltContainerFeatures"));
+        features.addAll(json.texts("BeltPlacementFeatures"));
         if (json.has("BeltMTU")) {
             features.add(NodeDescription.SITES);
         }

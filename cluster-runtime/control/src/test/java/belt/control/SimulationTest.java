@@ -2,7 +2,6 @@ package belt.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.constraint.Constraints;
 import belt.control.slot.DirtyCheck;
 import belt.control.slot.SlotKey;
 import belt.model.Node;
@@ -15,6 +14,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateOrder;
 import belt.model.UpdateStatus;
+import belt.model.placement.Constraints;
 import belt.store.View;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -185,7 +185,8 @@ class SimulationTest {
     }
 
     private static boolean fits(ServiceSpec spec, Node node) {
-        return Constraints.allMatch(Constraints.parse(spec.task().placement().constraints()), node);
+        return Constraints.allMatch(
+                Constraints.parseStored(spec.task().placement().constraints()), node);
     }
 
     /// Checks that a task that does not run has a reason, and that no node is suitable.

@@ -46,6 +46,9 @@ public final class SteppedCluster {
     /// Images that no node has.
     public final Set<String> missingImages = new HashSet<>();
 
+    /// Nodes that reject every new task.
+    public final Set<NodeId> rejecting = new HashSet<>();
+
     /// Images whose tasks fail as soon as they run.
     public final Set<String> crashingImages = new HashSet<>();
 
@@ -258,7 +261,8 @@ public final class SteppedCluster {
                                 .orElse(""));
         if (task.desired().after(TaskState.RUNNING)) {
             reports.add(report(task, TaskState.SHUTDOWN, ""));
-        } else if (missingImages.contains(image)) {
+        } else if (missingImages.contains(image)
+                || (rejecting.contains(task.nodeId()) && task.state() != TaskState.RUNNING)) {
             reports.add(report(task, TaskState.REJECTED, "No such image: " + image));
         } else if (task.desired() == TaskState.READY) {
             if (task.state().before(TaskState.READY)) {

@@ -55,6 +55,11 @@ public record Mount(
         return isNamedVolume() || (type.equals("bind") && !readOnly && !isSystemPath(source));
     }
 
+    /// Whether its content is on the disk of one node, and outlives the task.
+    public boolean holdsLocalData() {
+        return isNamedVolume() ? isLocalVolume() : mayHoldData();
+    }
+
     public boolean isNamedVolume() {
         return type.equals("volume") && !source.isEmpty();
     }

@@ -5,10 +5,13 @@ import belt.control.loop.Outbox;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeId;
-import belt.model.Resources;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.placement.Capacity;
+import belt.model.placement.Constraints;
+import belt.model.placement.Demand;
+import belt.model.placement.HostFacts;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Store;
@@ -118,23 +121,19 @@ public final class ConstraintEnforcer implements ControlLoop {
                 || node.description().hostname().isEmpty()) {
             return List.of();
         }
-        Resources has = node.description().resources();
-        long cpus = has.nanoCpus();
-        long memory = has.memoryBytes();
+        var capacity = new Capacity(HostFacts.of(node.description()));
         var rejected = new ArrayList<Action.TaskReport>();
         for (Task task : candidates(view, id).toList()) {
             ServiceSpec made = view.spec(task.serviceId(), task.specVersion()).orElse(null);
             if (made == null) {
                 continue;
             }
-            Resources needs = made.task().reservations();
-            boolean fits =
-                    meets(view, task, made, node)
-                            && (needs.nanoCpus() == 0 || needs.nanoCpus() <= cpus)
-                            && (needs.memoryBytes() == 0 || needs.memoryBytes() <= memory);
-            if (fits) {
-                cpus -= needs.nanoCpus();
-                memory -= needs.memoryBytes();
+            Demand demand = Demand.of(task.serviceId().value(), made);
+            // Generic resources are not enforced: a node reports none until its engine answers.
+            if (meets(view, task, made, node)
+                    && capacity.hasCpus(demand)
+                    && capacity.hasMemory(demand)) {
+                capacity.reserve(demand, 1);
             } else if (underWay.add(task.number())) {
                 rejected.add(rejection(task));
             }

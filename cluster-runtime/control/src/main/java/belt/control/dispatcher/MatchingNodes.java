@@ -1,10 +1,10 @@
 package belt.control.dispatcher;
 
-import belt.control.constraint.Constraints;
 import belt.core.Constraint;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceId;
+import belt.model.placement.Constraints;
 import belt.store.View;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package belt.control.health;
 
-import belt.control.constraint.Constraints;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.RestartCondition;
 import belt.model.Service;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.placement.Constraints;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,7 @@
 package belt.control.image;
 
 import belt.api.ImageMessage;
-import belt.control.constraint.Constraints;
 import belt.control.slot.ImagePreparer;
-import belt.core.Constraint;
 import belt.core.Secret;
 import belt.model.Availability;
 import belt.model.Node;
@@ -16,8 +14,9 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.model.TaskState;
-import belt.model.image.ClusterImage;
 import belt.model.image.RegistryImage;
+import belt.model.placement.Candidate;
+import belt.model.placement.Requirements;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,14 +112,14 @@ final class CopyKeepers {
         private final ServiceSpec spec;
         private final RegistryImage image;
         private final Instant now;
-        private final List<Constraint> constraints;
+        private final Requirements requirements;
         private final Set<NodeId> running = new HashSet<>();
 
         Shortage(View view, Service service, RegistryImage image, Instant now) {
             this.spec = service.spec();
             this.image = image;
             this.now = now;
-            this.constraints = Constraints.parseStored(spec.task().placement().constraints());
+            this.requirements = Requirements.of(spec);
             for (Task task : view.tasksOf(service.id())) {
                 if (task.nodeId() != null
                         && task.state() == TaskState.RUNNING
@@ -158,15 +157,8 @@ final class CopyKeepers {
         }
 
         private boolean isEligible(Member member) {
-            List<Platform> platforms = spec.task().placement().platforms();
-            String architecture =
-                    ClusterImage.architecture(member.zone().platform().architecture());
             return member.node().spec().availability() != Availability.DRAIN
-                    && Constraints.allMatch(constraints, member.node())
-                    && (platforms.isEmpty()
-                            || platforms.stream()
-                                    .map(each -> ClusterImage.architecture(each.architecture()))
-                                    .anyMatch(each -> each.isEmpty() || each.equals(architecture)));
+                    && requirements.permits(Candidate.of(member.node()));
         }
 
         /// A worker does not get the login of a service that it does not run.

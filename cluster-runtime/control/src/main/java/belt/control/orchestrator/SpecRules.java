@@ -1,6 +1,8 @@
 package belt.control.orchestrator;
 
-import belt.control.constraint.Constraints;
+import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.model.ServiceSpec;
 
 /// The requirements of the control loops for a spec; to be checked before it is stored.
@@ -9,6 +11,11 @@ public final class SpecRules {
 
     /// @throws belt.core.BeltException.InvalidInput if a constraint cannot be parsed, with Swarm's text
     public static void check(ServiceSpec spec) {
-        Constraints.parse(spec.task().placement().constraints());
+        try {
+            spec.constraints().forEach(Constraint::parse);
+        } catch (IllegalArgumentException e) {
+            throw new BeltException.InvalidInput(
+                    ControlProblem.BAD_CONSTRAINT, String.valueOf(e.getMessage()), e);
+        }
     }
 }

@@ -3,6 +3,7 @@ package belt.control.scheduler;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ final class Needs {
     private final Predicate<ServiceSpec> isEncrypted;
     private final Map<Need.Key, Need> needs = new HashMap<>();
     private final Map<ServiceId, Counted> counted = new HashMap<>();
+    private final Map<Need.Key, Failures> failures = new HashMap<>();
+    private Instant nextExpiry = Instant.MIN;
 
     private static final class Counted {
         final NodeCounts counts = new NodeCounts();
@@ -62,7 +65,14 @@ final class Needs {
             }
             Counted shared = counted.computeIfAbsent(key.service(), _ -> new Counted());
             shared.users++;
-            need = new Need(key, spec.get(), isEncrypted.test(spec.get()), sets, shared.counts);
+            need =
+                    new Need(
+                            key,
+                            spec.get(),
+                            isEncrypted.test(spec.get()),
+                            sets,
+                            shared.counts,
+                            failures.computeIfAbsent(key, _ -> new Failures(spec.get())));
             needs.put(key, need);
         }
         need.users++;
@@ -82,9 +92,25 @@ final class Needs {
         }
     }
 
+    /// Null if the task's spec was removed.
+    @Nullable Failures findFailures(Task task) {
+        return failures.computeIfAbsent(
+                key(task), key -> specs.apply(key).map(Failures::new).orElse(null));
+    }
+
+    /// Occasionally drops the expired failures of specs without tasks.
+    void expireFailures(Instant now) {
+        if (now.isAfter(nextExpiry)) {
+            nextExpiry = now.plus(Failures.WINDOW);
+            failures.entrySet()
+                    .removeIf(each ->
+                            !needs.containsKey(each.getKey()) && each.getValue().isExpired(now));
+        }
+    }
+
     /// Drops the counts of a removed node, as its index may be reused.
     void nodeRemoved(int index) {
         counted.values().forEach(each -> each.counts.clear(index));
-        needs.values().forEach(need -> need.forgetFailures(index));
+        failures.values().forEach(each -> each.forget(index));
     }
 }

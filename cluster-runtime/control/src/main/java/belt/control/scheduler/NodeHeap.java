@@ -39,7 +39,7 @@ final class NodeHeap {
         order();
         while (size > 0) {
             int node = (int) (heap[0] & NODE_MASK);
-            if (Filter.hasRoom(table, node, need)) {
+            if (need.hasRoom(table, node)) {
                 return node;
             }
             heap[0] = heap[--size];
@@ -55,7 +55,7 @@ final class NodeHeap {
     }
 
     private long key(int node) {
-        int failures = need.hasFailures() ? need.manyFailures(node, now) : 0;
+        int failures = need.failures.penalty(node, now);
         long key = capped(failures, FAILURE_BITS);
         key = key << SERVICE_BITS | capped(need.counts.of(node), SERVICE_BITS);
         key = key << TOTAL_BITS | capped(table.tasks(node), TOTAL_BITS);

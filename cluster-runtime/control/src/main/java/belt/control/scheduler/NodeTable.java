@@ -1,9 +1,9 @@
 package belt.control.scheduler;
 
-import belt.control.scheduler.Need.HostPort;
-import belt.model.GenericResource;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.placement.Candidate;
+import belt.model.placement.Capacity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,20 +16,17 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes with their free resources, by a dense index, updated with each change: the scheduler's only view of the
-/// nodes. Numbers are stored in arrays of primitives, so that a scan of all nodes costs two or three nanoseconds per
-/// node.
+/// nodes.
 final class NodeTable {
     private static final int NONE = -1;
 
+    private record Row(Node node, Candidate candidate, Capacity capacity) {}
+
     private final Map<NodeId, Integer> indexes = new HashMap<>();
-    private final List<@Nullable Node> nodes = new ArrayList<>();
-    private final List<Map<String, Long>> generics = new ArrayList<>();
-    private final List<Map<Need.Port, Integer>> ports = new ArrayList<>();
+    private final List<@Nullable Row> nodes = new ArrayList<>();
     private final Deque<Integer> holes = new ArrayDeque<>();
     private final BitSet usable = new BitSet();
     private final LoadOrder order = new LoadOrder();
-    private long[] cpus = new long[64];
-    private long[] memory = new long[64];
     private int[] tasks = new int[64];
 
     /// The index of a node; -1 if it is unknown.
@@ -38,7 +35,19 @@ final class NodeTable {
     }
 
     Node node(int index) {
-        Node node = nodes.get(index);
+        return row(index).node();
+    }
+
+    Candidate candidate(int index) {
+        return row(index).candidate();
+    }
+
+    Capacity capacity(int index) {
+        return row(index).capacity();
+    }
+
+    private Row row(int index) {
+        Row node = nodes.get(index);
         if (node == null) {
             throw new IllegalStateException("no node at " + index);
         }
@@ -64,7 +73,10 @@ final class NodeTable {
             index = holes.isEmpty() ? append() : holes.pop();
             indexes.put(node.id(), index);
         }
-        nodes.set(index, node);
+        Candidate candidate = Candidate.of(node);
+        Capacity capacity = has(index) ? capacity(index) : new Capacity(candidate.host());
+        capacity.resize(candidate.host());
+        nodes.set(index, new Row(node, candidate, capacity));
         usable.set(index, node.usable());
         sort(index);
         return index;
@@ -73,11 +85,7 @@ final class NodeTable {
     private int append() {
         int index = nodes.size();
         nodes.add(null);
-        generics.add(new HashMap<>(0));
-        ports.add(new HashMap<>(0));
         if (index >= tasks.length) {
-            cpus = Arrays.copyOf(cpus, index * 2);
-            memory = Arrays.copyOf(memory, index * 2);
             tasks = Arrays.copyOf(tasks, index * 2);
         }
         return index;
@@ -90,12 +98,8 @@ final class NodeTable {
             return NONE;
         }
         nodes.set(index, null);
-        generics.set(index, new HashMap<>(0));
-        ports.set(index, new HashMap<>(0));
         usable.clear(index);
         order.remove(index);
-        cpus[index] = 0;
-        memory[index] = 0;
         tasks[index] = 0;
         holes.push(index);
         return index;
@@ -119,16 +123,6 @@ final class NodeTable {
         }
     }
 
-    /// Processors that no task has reserved, in billionths.
-    long freeCpus(int index) {
-        return node(index).description().resources().nanoCpus() - cpus[index];
-    }
-
-    /// Bytes of memory that no task has reserved.
-    long freeMemory(int index) {
-        return node(index).description().resources().memoryBytes() - memory[index];
-    }
-
     /// The usable nodes by their number of tasks.
     LoadOrder byLoad() {
         return order;
@@ -136,77 +130,8 @@ final class NodeTable {
 
     /// Reserves (sign 1) or releases (sign −1) the resources of a task.
     void reserve(int index, Need need, int sign) {
-        cpus[index] += sign * need.nanoCpus;
-        memory[index] += sign * need.memoryBytes;
-        for (GenericResource each : need.generic) {
-            generics.get(index).merge(each.kind(), sign * amount(each), NodeTable::sumOrNull);
-            if (!each.value().isEmpty()) {
-                generics.get(index).merge(name(each), (long) sign, NodeTable::sumOrNull);
-            }
+        if (need.needsRoom) {
+            capacity(index).reserve(need.demand, sign);
         }
-        for (HostPort port : need.hostPorts) {
-            reservePort(index, port, sign);
-        }
-        for (Need.SharedPort port : need.privatePorts) {
-            reservePort(index, port, sign);
-            reservePort(index, port.ofAnyService(), sign);
-        }
-    }
-
-    private void reservePort(int index, Need.Port port, int sign) {
-        ports.get(index).merge(port, sign, (a, b) -> a + b == 0 ? null : Integer.valueOf(a + b));
-    }
-
-    private static @Nullable Long sumOrNull(Long a, Long b) {
-        return a + b == 0 ? null : Long.valueOf(a + b);
-    }
-
-    private static String name(GenericResource named) {
-        return named.kind() + "=" + named.value();
-    }
-
-    private static long amount(GenericResource each) {
-        return each.value().isEmpty() ? each.count() : 1;
-    }
-
-    boolean hasResources(int index, Need need) {
-        if (need.nanoCpus == 0 && need.memoryBytes == 0 && need.generic.isEmpty()) {
-            return true;
-        }
-        return (need.nanoCpus == 0 || freeCpus(index) >= need.nanoCpus)
-                && (need.memoryBytes == 0 || freeMemory(index) >= need.memoryBytes)
-                && hasGeneric(index, need, node(index).description().resources().generic());
-    }
-
-    private boolean hasGeneric(int index, Need need, List<GenericResource> has) {
-        for (GenericResource wanted : need.generic) {
-            if (!wanted.value().isEmpty()
-                    && (!has.contains(wanted) || generics.get(index).containsKey(name(wanted)))) {
-                return false;
-            }
-            long there = 0;
-            for (GenericResource each : has) {
-                there += each.kind().equals(wanted.kind()) ? amount(each) : 0;
-            }
-            if (there - generics.get(index).getOrDefault(wanted.kind(), 0L) < amount(wanted)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    boolean hasPorts(int index, Need need) {
-        for (Need.SharedPort port : need.privatePorts) {
-            if (ports.get(index).containsKey(port.ofAnyService())
-                    && !ports.get(index).containsKey(port)) {
-                return false;
-            }
-        }
-        for (HostPort port : need.hostPorts) {
-            if (ports.get(index).containsKey(port)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

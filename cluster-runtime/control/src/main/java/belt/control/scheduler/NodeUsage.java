@@ -7,7 +7,9 @@ import belt.model.TaskId;
 import belt.model.TaskState;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +89,9 @@ final class NodeUsage {
             }
         }
         Task task = after != null ? after : before;
-        if (task == null || was == is) {
+        boolean wasRunning = before != null && before.state() == TaskState.RUNNING;
+        boolean started = !wasRunning && after != null && after.state() == TaskState.RUNNING;
+        if (task == null || (was == is && !started)) {
             return;
         }
         Need need = was == Charge.NOTHING ? needs.acquire(task) : needs.find(task);
@@ -97,7 +101,11 @@ final class NodeUsage {
         int index = table.indexOf(task.nodeId());
         if (index >= 0) {
             charge(need, index, reserved(is) - reserved(was), active(is) - active(was));
-            noteFailure(need, index, after, now);
+            if (started) {
+                need.failures.started(index);
+            } else if (need.anyNode && Failures.isFailure(task)) {
+                need.failures.add(index, task, wasRunning, now);
+            }
         }
         if (is == Charge.NOTHING) {
             needs.release(need);
@@ -117,13 +125,20 @@ final class NodeUsage {
         }
     }
 
-    private static void noteFailure(Need need, int index, @Nullable Task after, Instant now) {
-        boolean failed =
-                after != null
-                        && (after.state() == TaskState.FAILED
-                                || after.state() == TaskState.REJECTED);
-        if (failed && need.anyNode) {
-            need.failed(index, now);
+    /// Counts the failures that a new leader finds in the task history.
+    void recallFailures(List<Task> tasks, Instant now) {
+        for (Task task :
+                tasks.stream()
+                        .filter(Failures::isFailure)
+                        .sorted(Comparator.comparing(each -> each.meta().updatedAt()))
+                        .toList()) {
+            Failures failures = needs.findFailures(task);
+            int index = table.indexOf(task.nodeId());
+            Instant at = task.meta().updatedAt();
+            if (failures != null && index >= 0) {
+                failures.add(
+                        index, task, task.state() == TaskState.FAILED, at.isAfter(now) ? now : at);
+            }
         }
     }
 

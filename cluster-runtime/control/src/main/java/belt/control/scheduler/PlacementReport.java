@@ -1,6 +1,5 @@
 package belt.control.scheduler;
 
-import belt.control.constraint.Constraints;
 import belt.core.Constraint;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
@@ -11,6 +10,11 @@ import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceVolumes;
 import belt.model.VolumeClaim;
+import belt.model.placement.Candidate;
+import belt.model.placement.Capacity;
+import belt.model.placement.Constraints;
+import belt.model.placement.Demand;
+import belt.model.placement.Filter;
 import belt.store.View;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +112,7 @@ public final class PlacementReport {
         Node node = table.node(index);
         var obstacles = new ArrayList<Obstacle>();
         for (Filter filter : Filter.values()) {
-            if (!filter.passes(table, index, need)) {
+            if (!need.passes(filter, table, index)) {
                 obstacles.addAll(obstacles(filter, table, index, need));
             }
         }
@@ -116,33 +120,31 @@ public final class PlacementReport {
     }
 
     private static List<Obstacle> obstacles(Filter filter, NodeTable table, int index, Need need) {
-        Node node = table.node(index);
-        var platform = node.description().platform();
+        Candidate node = table.candidate(index);
         return switch (filter) {
-            case READY -> List.of(unusable(node));
-            case RESOURCES -> missing(table, index, need);
+            case READY -> List.of(unusable(table.node(index)));
+            case RESOURCES -> missing(table.capacity(index), need.demand);
             case CONSTRAINTS ->
-                    need.eligibility.key.constraints().stream()
+                    need.eligibility.requirements.constraints().stream()
                             .filter(each -> !Constraints.matches(each, node))
                             .map(each -> unmet(each, node))
                             .toList();
-            case PLATFORM ->
-                    plain(
-                            "the image does not support "
-                                    + platform.os()
-                                    + "/"
-                                    + platform.architecture(),
-                            "");
             case HOST_PORTS ->
-                    plain(
-                            "a host-mode port of the service is in use",
-                            "publish a different port, or use ingress mode");
+                    plain(filter.summary(node), "publish a different port, or use ingress mode");
             case MAX_REPLICAS ->
                     plain(
-                            "the limit of " + need.maxReplicas + " per node is reached",
+                            "the limit of " + need.demand.maxReplicas() + " per node is reached",
                             "allow " + (need.counts.of(index) + 1) + " tasks per node");
-            case PLUGINS, LIVE_ENGINE, ENGINE, FILES, NETWORKS, SETTINGS, ENCRYPTION, WIREGUARD ->
-                    plain(filter.explain(1).replace(" on 1 node", ""), "");
+            case PLATFORM,
+                    PLUGINS,
+                    LIVE_ENGINE,
+                    ENGINE,
+                    FILES,
+                    NETWORKS,
+                    SETTINGS,
+                    ENCRYPTION,
+                    WIREGUARD ->
+                    plain(filter.summary(node), "");
         };
     }
 
@@ -160,14 +162,18 @@ public final class PlacementReport {
         return new Obstacle(state, "it is " + state, ACTIVATE, 0);
     }
 
-    private static List<Obstacle> missing(NodeTable table, int index, Need need) {
+    private static List<Obstacle> missing(Capacity capacity, Demand demand) {
         var parts = new ArrayList<Obstacle>();
-        if (need.nanoCpus > table.freeCpus(index)) {
-            parts.add(shortOf("processors", table.freeCpus(index) / 1e9, need.nanoCpus / 1e9));
+        if (!capacity.hasCpus(demand)) {
+            parts.add(
+                    shortOf(
+                            "processors",
+                            capacity.freeNanoCpus() / 1e9,
+                            demand.resources().nanoCpus() / 1e9));
         }
-        if (need.memoryBytes > table.freeMemory(index)) {
-            long free = table.freeMemory(index) / MIB;
-            long wanted = Math.ceilDiv(need.memoryBytes, MIB);
+        if (!capacity.hasMemory(demand)) {
+            long free = capacity.freeMemoryBytes() / MIB;
+            long wanted = Math.ceilDiv(demand.resources().memoryBytes(), MIB);
             parts.add(shortOf("MiB of memory", (double) free, (double) wanted));
         }
         return parts.isEmpty() ? plain("generic resources are missing", "") : parts;
@@ -186,12 +192,14 @@ public final class PlacementReport {
         return String.format(Locale.ROOT, "%.3f", value).replaceAll("\\.?0+$", "");
     }
 
-    private static Obstacle unmet(Constraint constraint, Node node) {
+    private static Obstacle unmet(Constraint constraint, Candidate node) {
         String summary = "constraint " + constraint.text() + " is not met";
         String value = Constraints.valueOf(constraint, node);
         return new Obstacle(
                 summary,
-                summary + ": it has " + (value.isEmpty() ? "no such value" : value),
+                summary
+                        + ": it has "
+                        + (value == null || value.isEmpty() ? "no such value" : value),
                 "drop " + constraint.text(),
                 0);
     }

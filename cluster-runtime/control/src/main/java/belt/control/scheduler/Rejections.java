@@ -1,5 +1,6 @@
 package belt.control.scheduler;
 
+import belt.model.placement.Filter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,9 +22,11 @@ record Rejections(Map<Filter, Integer> nodes) {
     }
 
     private void count(NodeTable table, int index, Need need) {
-        Filter failed = Filter.firstFailed(table, index, need);
-        if (failed != null) {
-            nodes.merge(failed, 1, Integer::sum);
+        for (Filter each : Filter.values()) {
+            if (!need.passes(each, table, index)) {
+                nodes.merge(each, 1, Integer::sum);
+                return;
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package belt.control.scheduler;
 
 import belt.control.slot.Replacements.Question;
 import belt.control.slot.Replacements.Replacement;
-import belt.model.Node;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.store.View;
@@ -115,14 +114,14 @@ final class ReplacementForecast {
     }
 
     private boolean fits(int node) {
-        return node >= 0 && Filter.allPass(table, node, need);
+        return node >= 0 && need.fits(table, node);
     }
 
     /// Among equally good nodes, the current one has most layers of the image already.
     private int best(int current) {
         var spread = new Spread(table, need, now);
         int best = spread.next();
-        if (best < 0 || !fits(current) || need.manyFailures(current, now) > 0) {
+        if (best < 0 || !fits(current) || need.failures.penalty(current, now) > 0) {
             return best;
         }
         int crowded = Arrays.compare(spread.crowd(current), spread.crowd(best));
@@ -134,8 +133,7 @@ final class ReplacementForecast {
     /// Room may appear only after other tasks have stopped, or the autoscaler has seen a pending task. Whichever node then gets the
     /// task can fetch the image from this one.
     private int withoutRoom(int current) {
-        Node node = table.node(current);
-        return need.eligibility.constraints(node) && need.eligibility.platform(node)
+        return need.eligibility.requirements.permits(table.candidate(current))
                 ? current
                 : table.usable().stream().filter(need.eligibility::has).findFirst().orElse(-1);
     }

@@ -126,6 +126,7 @@ public final class Scheduler implements ControlLoop {
                         Change.OfResource.class);
         Instant now = clock.instant();
         tasks.forEach(task -> taskChanged(fresh, null, task, now));
+        nodeUsage.recallFailures(tasks, now);
         return watch;
     }
 
@@ -151,7 +152,7 @@ public final class Scheduler implements ControlLoop {
     private static void nodeChanged(State state, @Nullable Node before, @Nullable Node after) {
         if (after != null) {
             int index = state.table.put(after);
-            state.sets.changed(index, after);
+            state.sets.changed(index);
             state.nodeUsage.improved(index);
         } else if (before != null) {
             int index = state.table.remove(before.id());
@@ -241,6 +242,7 @@ public final class Scheduler implements ControlLoop {
         Instant now = clock.instant();
         BitSet improved = state.nodeUsage.takeImproved();
         List<SoftChange> reasons = new ArrayList<>();
+        state.needs.expireFailures(now);
         retry(state, now);
         wake(state, improved, now);
         List.copyOf(state.unassignedTasks.groups())
@@ -311,8 +313,7 @@ public final class Scheduler implements ControlLoop {
             for (int node = improved.nextSetBit(0);
                     node >= 0 && !group.ready;
                     node = improved.nextSetBit(node + 1)) {
-                group.ready =
-                        state.table.has(node) && Filter.allPass(state.table, node, group.need);
+                group.ready = state.table.has(node) && group.need.fits(state.table, node);
             }
         }
     }
@@ -356,7 +357,7 @@ public final class Scheduler implements ControlLoop {
             int node = state.table.indexOf(replacement.node());
             if (node >= 0
                     && need.eligibility.has(node)
-                    && !Filter.hasRoom(state.table, node, need)
+                    && !need.hasRoom(state.table, node)
                     && node == state.table.indexOf(replacement.old().nodeId())
                     && !replacement.hasEnded()) {
                 state.unassignedTasks.remove(task);
@@ -374,7 +375,11 @@ public final class Scheduler implements ControlLoop {
                                 ? replacement.node()
                                 : moves.targets(task.serviceId(), task.specVersion())
                                         .get(task.slot()));
-        return node >= 0 && Filter.allPass(state.table, node, need) ? node : -1;
+        return node >= 0
+                        && need.fits(state.table, node)
+                        && need.failures.penalty(node, clock.instant()) == 0
+                ? node
+                : -1;
     }
 
     private void placeIntended(State state, Group group) {
@@ -392,7 +397,7 @@ public final class Scheduler implements ControlLoop {
     }
 
     private static void place(State state, Group group, Instant now) {
-        if (small(group) && placeFew(state, group)) {
+        if (small(group) && placeFew(state, group, now)) {
             return;
         }
         var spread = new Spread(state.table, group.need, now);
@@ -480,15 +485,13 @@ public final class Scheduler implements ControlLoop {
 
     private static boolean small(Group group) {
         Need need = group.need;
-        return need.counts.total() + group.unassigned.size() <= FEW
-                && need.spreadOver.isEmpty()
-                && !need.hasFailures();
+        return need.counts.total() + group.unassigned.size() <= FEW && need.spreadOver.isEmpty();
     }
 
     /// Places tasks of a small service on the least loaded nodes without a task of it, without scanning all nodes.
     ///
     /// @return whether all tasks were placed
-    private static boolean placeFew(State state, Group group) {
+    private static boolean placeFew(State state, Group group, Instant now) {
         Need need = group.need;
         for (Task task : List.copyOf(group.unassigned.values())) {
             int node =
@@ -497,7 +500,8 @@ public final class Scheduler implements ControlLoop {
                             .first(
                                     each ->
                                             need.counts.of(each) == 0
-                                                    && Filter.allPass(state.table, each, need),
+                                                    && need.failures.penalty(each, now) == 0
+                                                    && need.fits(state.table, each),
                                     4 * FEW);
             if (node < 0) {
                 return false;
@@ -528,7 +532,7 @@ public final class Scheduler implements ControlLoop {
                 reason(task, full, now, reasons);
                 state.reasonLog.add(need, full, full, now);
                 state.retries.add(new Retry(now.plus(BEFORE_RETRY), task.id()));
-            } else if (Filter.allPass(state.table, node, need)) {
+            } else if (need.fits(state.table, node)) {
                 assign(state, task, need, node);
             } else {
                 var rejections = Rejections.ofOne(state.table, node, need);

@@ -62,12 +62,31 @@ final class Spread {
 
         private Optional<Branch> emptiest() {
             Branch best = null;
+            int least = 0;
+            boolean anyFailures = !need.failures.isExpired(now);
             for (Branch each : branches.values()) {
-                if (!each.full && (best == null || each.tasks < best.tasks)) {
+                if (each.full) {
+                    continue;
+                }
+                int penalty = anyFailures ? each.penalty() : 0;
+                if (best == null
+                        || penalty < least
+                        || (penalty == least && each.tasks < best.tasks)) {
                     best = each;
+                    least = penalty;
                 }
             }
             return Optional.ofNullable(best);
+        }
+
+        /// That of its best node, so that a preference does not hold a task on nodes where it keeps failing.
+        private int penalty() {
+            int node = nodes.best();
+            int least = node < 0 ? Integer.MAX_VALUE : need.failures.penalty(node, now);
+            for (Branch each : branches.values()) {
+                least = least == 0 ? 0 : Math.min(least, each.penalty());
+            }
+            return least;
         }
     }
 
@@ -91,7 +110,7 @@ final class Spread {
         this.root = new Branch();
         BitSet usable = table.usable();
         for (int node = usable.nextSetBit(0); node >= 0; node = usable.nextSetBit(node + 1)) {
-            if (Filter.allPass(table, node, need) && allowed.test(table.node(node))) {
+            if (need.fits(table, node) && allowed.test(table.node(node))) {
                 (levels.isEmpty() ? root : root.at(table.node(node), 0)).nodes.add(node);
             }
         }

@@ -1,8 +1,6 @@
 package belt.control.scheduler;
 
-import belt.control.constraint.Constraints;
 import belt.control.volume.VolumeLocations;
-import belt.core.Constraint;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -13,6 +11,8 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
+import belt.model.placement.Candidate;
+import belt.model.placement.Requirements;
 import belt.store.View;
 import java.time.Instant;
 import java.util.Comparator;
@@ -89,7 +89,7 @@ final class VolumePlacement {
     }
 
     private Decision onlyOn(int node, String volume, List<String> claims) {
-        return Filter.allPass(table, node, need)
+        return need.fits(table, node)
                 ? new Decision.Place(node, claims)
                 : new Decision.Wait(
                         ClaimedPlace.text(VolumeClaim.of(volume, table.node(node)))
@@ -108,12 +108,7 @@ final class VolumePlacement {
                                         .anyMatch(volume ->
                                                 new ServiceVolumes(other).follows(volume)))
                         .toList();
-        List<Constraint> constraints =
-                sharing.stream()
-                        .flatMap(other ->
-                                Constraints.parseStored(other.task().placement().constraints())
-                                        .stream())
-                        .toList();
+        List<Requirements> others = sharing.stream().map(Requirements::of).toList();
         Set<NodeId> claimed =
                 sharing.stream()
                         .flatMap(other -> new ServiceVolumes(other).inSlot(1).stream())
@@ -128,10 +123,10 @@ final class VolumePlacement {
                         .collect(Collectors.toSet());
         Predicate<Node> suitable =
                 each ->
-                        Constraints.allMatch(constraints, each)
+                        others.stream().allMatch(other -> other.permits(Candidate.of(each)))
                                 && (claimed.isEmpty() || claimed.contains(each.id()))
                                 && !outdated.contains(each.id());
-        boolean fits = preferred >= 0 && Filter.allPass(table, preferred, need);
+        boolean fits = preferred >= 0 && need.fits(table, preferred);
         int node =
                 fits && suitable.test(table.node(preferred))
                         ? preferred
@@ -176,9 +171,8 @@ final class VolumePlacement {
         boolean stays =
                 single
                         || (need.eligibility.has(node)
-                                && need.manyFailures(node, now) == 0
-                                && (!before.state().terminal()
-                                        || Filter.hasRoom(table, node, need)));
+                                && need.failures.penalty(node, now) == 0
+                                && (!before.state().terminal() || need.hasRoom(table, node)));
         return stays ? onlyOn(node, kept.get(), List.of()) : new Decision.Anywhere();
     }
 
@@ -199,7 +193,7 @@ final class VolumePlacement {
                         .filter(this::canStay)
                         .distinct()
                         .toList();
-        return nodes.size() == 1 && Filter.allPass(table, nodes.getFirst(), need)
+        return nodes.size() == 1 && need.fits(table, nodes.getFirst())
                 ? new Decision.Place(nodes.getFirst(), List.of())
                 : new Decision.Anywhere();
     }
@@ -211,7 +205,6 @@ final class VolumePlacement {
         }
         Node node = table.node(index);
         return !node.invalid(spec.task().runtime())
-                && need.eligibility.constraints(node)
-                && need.eligibility.platform(node);
+                && need.eligibility.requirements.permits(table.candidate(index));
     }
 }

@@ -1,12 +1,12 @@
 package belt.control.slot;
 
-import belt.control.constraint.Constraints;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.placement.Constraints;
 import belt.store.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

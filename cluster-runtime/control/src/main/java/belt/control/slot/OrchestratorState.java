@@ -1,7 +1,6 @@
 package belt.control.slot;
 
 import belt.control.allocator.PortAllocator;
-import belt.control.constraint.Constraints;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.model.Node;
@@ -14,6 +13,7 @@ import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.model.TaskVolume;
+import belt.model.placement.Constraints;
 import belt.store.Store;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,9 +1,14 @@
 package belt.control.constraint;
 
+import belt.control.orchestrator.SpecRules;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.core.codec.RecordCodec;
 import belt.core.testkit.Fuzz;
 import belt.model.Node;
+import belt.model.ServiceSpec;
+import belt.model.placement.Candidate;
+import belt.model.placement.Constraints;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,10 @@ class ConstraintFuzzTest {
                                 "engine.labels.x==1"),
                         List.of("==", "!=", "/99", ".", "node.platform.os==", "999"),
                         BeltException.InvalidInput.class)
-                .read(text -> Constraints.matches(Constraints.parse(text), node));
+                .read(text -> {
+                    SpecRules.check(
+                            ServiceSpec.ofImage("web", "hello").withConstraints(List.of(text)));
+                    Constraints.matches(Constraint.parse(text), Candidate.of(node));
+                });
     }
 }

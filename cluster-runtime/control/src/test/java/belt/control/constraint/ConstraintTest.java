@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
+import belt.control.orchestrator.SpecRules;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.model.Node;
+import belt.model.placement.Candidate;
+import belt.model.placement.Constraints;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,11 @@ class ConstraintTest {
             Specs.node("Node1", Map.of("zone", "A", "Tier", "1"), Specs.resources(1, 512));
 
     private boolean matches(String text) {
-        return Constraints.matches(Constraints.parse(text), node);
+        return Constraints.matches(Constraint.parse(text), Candidate.of(node));
+    }
+
+    private static void check(String text) {
+        SpecRules.check(Specs.replicated("web", 1).withConstraints(List.of(text)));
     }
 
     @ParameterizedTest
@@ -44,6 +51,11 @@ class ConstraintTest {
         "node.ip==10.1.0.0/16, false",
         "node.ip!=10.1.0.0/16, true",
         "node.ip==nonsense, false",
+        "node.ip==10.1, false",
+        "node.ip!=10.0.0.0/33, false",
+        "node.ip==10.0.0.0/31, true",
+        "node.ip==10.0.0.2/31, false",
+        "node.ip==0.0.0.0/0, true",
         "node.ip!=nonsense, false",
         "node.ip!=2001:db8::/32, true",
         "node.foo==x, false",
@@ -56,10 +68,8 @@ class ConstraintTest {
 
     @Test
     void splitsAtTheFirstDoubleEqualSign() {
-        assertThatThrownBy(() -> Constraints.parse("node.id==a==b"))
-                .hasMessage("value 'a==b' is invalid");
-        assertThatThrownBy(() -> Constraints.parse("node.id!=a==b"))
-                .hasMessage("key 'node.id!=a' is invalid");
+        assertThatThrownBy(() -> check("node.id==a==b")).hasMessage("value 'a==b' is invalid");
+        assertThatThrownBy(() -> check("node.id!=a==b")).hasMessage("key 'node.id!=a' is invalid");
     }
 
     @Test
@@ -80,7 +90,7 @@ class ConstraintTest {
         "node.id==a&b, 'value ''a&b'' is invalid'",
     })
     void refusesWithSwarmsTexts(String text, String message) {
-        assertThatThrownBy(() -> Constraints.parse(text))
+        assertThatThrownBy(() -> check(text))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(message);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.model.ServiceId;
+import belt.model.placement.Filter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -22,7 +23,8 @@ class ReasonLogTest {
                 Specs.replicated(service, 1),
                 false,
                 sets,
-                new NodeCounts());
+                new NodeCounts(),
+                new Failures(Specs.replicated(service, 1)));
     }
 
     @Test

@@ -8,6 +8,7 @@ import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.model.placement.HostFacts;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.NodeSpecJson;
 import belt.spec.json.TaskSpecJson;
@@ -116,6 +117,7 @@ public final class NodeJson {
         o.textsIfAny(
                 "BeltContainerFeatures",
                 description.features().stream().filter(ContainerFeatures::isFeature).toList());
+        o.textsIfAny("BeltPlacementFeatures", HostFacts.of(description).placementFeatures());
         if (description.knowsSites()) {
             o.number("BeltMTU", description.mtu());
         }

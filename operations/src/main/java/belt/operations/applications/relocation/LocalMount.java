@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record LocalMount(String type, String source) {
     static List<LocalMount> in(TaskSpec task) {
         return task.container().mounts().stream()
-                .filter(LocalMount::isLocal)
+                .filter(Mount::holdsLocalData)
                 .map(mount -> new LocalMount(mount.type(), mount.source()))
                 .toList();
     }
@@ -32,10 +32,6 @@ public record LocalMount(String type, String source) {
                             && claims.stream().noneMatch(claim -> claim.volume().equals(name));
                 })
                 .toList();
-    }
-
-    private static boolean isLocal(Mount mount) {
-        return mount.isNamedVolume() ? mount.isLocalVolume() : mount.mayHoldData();
     }
 
     /// With a value in the place of a template such as `{{.Task.Slot}}`.

@@ -1,0 +1,31 @@
+package belt.model.placement;
+
+import belt.model.Node;
+import belt.model.Role;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// A node as the placement rules see it: a member of the cluster, or a machine that will join.
+///
+/// @param id empty if it has yet to join; null if it may be any node
+/// @param address for a machine that has yet to join, an address in its subnet, or empty
+/// @param available whether it accepts new tasks
+public record Candidate(
+        @Nullable String id,
+        String hostname,
+        String address,
+        Role role,
+        Map<String, String> labels,
+        boolean available,
+        HostFacts host) {
+    public static Candidate of(Node node) {
+        return new Candidate(
+                node.id().value(),
+                node.description().hostname(),
+                node.status().address(),
+                node.role(),
+                node.spec().labels(),
+                node.usable(),
+                HostFacts.of(node.description()));
+    }
+}
