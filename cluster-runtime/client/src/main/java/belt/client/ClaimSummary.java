@@ -41,7 +41,7 @@ public record ClaimSummary(
     public boolean holds(ServiceSummary service) {
         return !service.spec().mode().isPerNode()
                 && Stream.concat(
-                                ClaimLabel.written(service.labels()).stream(),
+                                service.spec().claims().volumes().stream(),
                                 service.spec().container().mounts().stream()
                                         .filter(mount -> mount.type().equals("volume"))
                                         .map(Mount::source))

@@ -73,7 +73,7 @@ public record ServiceSummary(
 
     /// When it runs, if it is a job that has a schedule.
     public Optional<Schedule> schedule() {
-        return isJob() ? Schedule.find(labels()) : Optional.empty();
+        return spec.schedule();
     }
 
     /// Whether it has a schedule, and its first time has not come yet.

@@ -1,12 +1,9 @@
 package belt.core;
 
-import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The label by which a service asks that its tasks stay with their volumes: the volumes' names, separated by commas.
 public final class ClaimLabel {
@@ -27,21 +24,6 @@ public final class ClaimLabel {
 
     private ClaimLabel() {}
 
-    /// The names as they are written, with templates.
-    public static List<String> written(Map<String, String> labels) {
-        return split(labels.get(NAME));
-    }
-
-    /// The names in {@link #OVERLAP}, with templates.
-    public static List<String> overlapping(Map<String, String> labels) {
-        return split(labels.get(OVERLAP));
-    }
-
-    /// The names in {@link #DEFAULT}, with templates.
-    public static List<String> byDefault(Map<String, String> labels) {
-        return split(labels.get(DEFAULT));
-    }
-
     /// A name with the service's name filled in. The slot remains a template, in a single spelling.
     public static String forService(String written, String service) {
         if (!written.contains("{{")) {
@@ -49,29 +31,6 @@ public final class ClaimLabel {
         }
         return SLOT.matcher(SERVICE.matcher(written).replaceAll(Matcher.quoteReplacement(service)))
                 .replaceAll("{{.Task.Slot}}");
-    }
-
-    private static List<String> split(@Nullable String text) {
-        return text == null
-                ? List.of()
-                : Stream.of(text.split(","))
-                        .map(String::strip)
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .toList();
-    }
-
-    /// The volumes of one task.
-    public static List<String> volumes(Map<String, String> labels, String service, long slot) {
-        return written(labels).stream()
-                .map(name -> filled(name, service, slot))
-                .distinct()
-                .toList();
-    }
-
-    /// Whether a task of a service has this volume, in any slot.
-    public static boolean names(Map<String, String> labels, String service, String volume) {
-        return written(labels).stream().anyMatch(name -> matches(name, service, volume));
     }
 
     /// Whether a name with templates yields this volume in any slot.

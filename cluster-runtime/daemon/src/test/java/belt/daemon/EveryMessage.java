@@ -4,6 +4,7 @@ import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.core.Bytes;
 import belt.core.Secret;
+import belt.model.setting.ServiceSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -45,6 +46,7 @@ record EveryMessage(Map<Class<?>, Object> ids, String text) {
     private Object simple(Class<?> type) {
         return switch (type.getSimpleName()) {
             case "String" -> text;
+            case "ServiceSettings" -> new ServiceSettings(Map.of());
             case "Secret" -> Secret.of(text);
             case "Bytes" -> Bytes.empty();
             case "Duration" -> Duration.ofSeconds(1);

@@ -2,23 +2,27 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
+import belt.model.backup.BackupSettings;
 import belt.model.image.ImageName;
-import belt.model.route.Acme;
 import belt.model.route.Route;
+import belt.model.route.Routing;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
+import belt.model.setting.Claims;
+import belt.model.setting.ServiceSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the user wants to run.
 ///
 /// @param name unique, case-insensitively
-/// @param labels service labels
+/// @param settings routes, claims, schedule, scaling, backup and labels
 /// @param task the template of its tasks
 /// @param mode the number of tasks
 /// @param update how updates roll out; null = default
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storedDialect null for the default; see {@link #dialect}
 public record ServiceSpec(
         String name,
-        Map<String, String> labels,
+        ServiceSettings settings,
         TaskSpec task,
         ServiceMode mode,
         @Nullable UpdateConfig update,
@@ -41,7 +45,7 @@ public record ServiceSpec(
     public static final String ONE_OFF_LABEL = "belt.compose.run";
 
     public ServiceSpec {
-        labels = Map.copyOf(labels);
+
         storedDialect = Dialect.toStored(storedDialect, task.container());
     }
 
@@ -54,7 +58,7 @@ public record ServiceSpec(
             @Nullable UpdateConfig update,
             @Nullable UpdateConfig rollback,
             @Nullable EndpointSpec endpoint) {
-        this(name, labels, task, mode, update, rollback, endpoint, null, null);
+        this(name, new ServiceSettings(labels), task, mode, update, rollback, endpoint, null, null);
     }
 
     /// One replica of an image, with default settings.
@@ -83,7 +87,7 @@ public record ServiceSpec(
 
     public ServiceSpec withDialect(Dialect other) {
         return new ServiceSpec(
-                name, labels, task, mode, update, rollback, endpoint, registryAuth, other);
+                name, settings, task, mode, update, rollback, endpoint, registryAuth, other);
     }
 
     public ContainerSpec container() {
@@ -137,37 +141,47 @@ public record ServiceSpec(
 
     public ServiceSpec withName(String other) {
         return new ServiceSpec(
-                other, labels, task, mode, update, rollback, endpoint, registryAuth, dialect());
+                other, settings, task, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
+    /// The labels that the API shows, including those that encode the settings.
+    public Map<String, String> labels() {
+        return settings.toMap();
+    }
+
+    /// Replaces all labels, and with them all settings.
     public ServiceSpec withLabels(Map<String, String> other) {
+        return withSettings(new ServiceSettings(other));
+    }
+
+    public ServiceSpec withSettings(ServiceSettings other) {
         return new ServiceSpec(
                 name, other, task, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withMode(ServiceMode other) {
         return new ServiceSpec(
-                name, labels, task, other, update, rollback, endpoint, registryAuth, dialect());
+                name, settings, task, other, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withTask(TaskSpec other) {
         return new ServiceSpec(
-                name, labels, other, mode, update, rollback, endpoint, registryAuth, dialect());
+                name, settings, other, mode, update, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withUpdate(@Nullable UpdateConfig other) {
         return new ServiceSpec(
-                name, labels, task, mode, other, rollback, endpoint, registryAuth, dialect());
+                name, settings, task, mode, other, rollback, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withRollback(@Nullable UpdateConfig other) {
         return new ServiceSpec(
-                name, labels, task, mode, update, other, endpoint, registryAuth, dialect());
+                name, settings, task, mode, update, other, endpoint, registryAuth, dialect());
     }
 
     public ServiceSpec withRegistryAuth(@Nullable Secret other) {
         return new ServiceSpec(
-                name, labels, task, mode, update, rollback, endpoint, other, dialect());
+                name, settings, task, mode, update, rollback, endpoint, other, dialect());
     }
 
     /// This spec with the image as another one spells it, if both mean the same: the `docker` command adds `:latest`, and
@@ -214,17 +228,58 @@ public record ServiceSpec(
 
     /// When it runs, if it is a job that has a schedule.
     public Optional<Schedule> schedule() {
-        return mode.isJob() ? Schedule.find(labels) : Optional.empty();
+        return mode.isJob() ? settings.schedule().find() : Optional.empty();
     }
 
     /// How it is scaled by its load, if it is.
     public Optional<Autoscale> autoscale() {
-        return Autoscale.find(labels, mode instanceof ServiceMode.Replicated, cpus(), memory());
+        try {
+            return checkAutoscale();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // an older manager has stored it unchecked
+        }
     }
 
-    /// @throws IllegalArgumentException if its labels ask for a scaling that cannot be
-    public void checkAutoscale() {
-        Autoscale.of(labels, mode instanceof ServiceMode.Replicated, cpus(), memory());
+    /// @throws IllegalArgumentException if its scaling policy is malformed, or does not fit its mode or resources
+    public Optional<Autoscale> checkAutoscale() {
+        return settings.scaling()
+                .checked()
+                .map(policy -> policy.resolve(replicated(), cpus(), memory()));
+    }
+
+    /// Whether it asks for routes, even malformed ones.
+    public boolean hasRoutes() {
+        return settings.routing().isGiven();
+    }
+
+    public Optional<Routing> routing() {
+        return settings.routing().find();
+    }
+
+    public List<Route> routes() {
+        return routing().map(Routing::routes).orElse(List.of());
+    }
+
+    /// What it backs up and how, if it is a valid backup job.
+    public Optional<BackupSettings> backup() {
+        return settings.backupVolume()
+                .filter(_ -> exec())
+                .flatMap(volume ->
+                        BackupSettings.findInScriptArguments(
+                                        volume,
+                                        Stream.concat(
+                                                        command().stream(),
+                                                        container().args().stream())
+                                                .toList())
+                                .or(settings.backup()::find));
+    }
+
+    public Claims claims() {
+        return settings.claims();
+    }
+
+    public ServiceSpec withClaims(Claims other) {
+        return withSettings(settings.withClaims(other));
     }
 
     private Autoscale.Grant cpus() {
@@ -273,17 +328,22 @@ public record ServiceSpec(
 
     /// Whether its tasks stay with their volumes. Those of a global service do so anyway.
     public boolean hasClaims() {
-        return labels.containsKey(ClaimLabel.NAME) && !mode.isPerNode();
+        return claims().declared() && !mode.isPerNode();
     }
 
     /// The volumes with which the task of a slot stays.
     public List<String> claims(long slot) {
-        return hasClaims() ? ClaimLabel.volumes(labels, name, slot) : List.of();
+        return hasClaims()
+                ? claims().volumes().stream()
+                        .map(volume -> ClaimLabel.filled(volume, name, slot))
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     public ServiceSpec withEndpoint(@Nullable EndpointSpec other) {
         return new ServiceSpec(
-                name, labels, task, mode, update, rollback, other, registryAuth, dialect());
+                name, settings, task, mode, update, rollback, other, registryAuth, dialect());
     }
 
     public ServiceSpec withPorts(List<PortConfig> ports) {
@@ -321,13 +381,13 @@ public record ServiceSpec(
     }
 
     public ServiceSpec withLabel(String key, String value) {
-        var changed = new HashMap<>(labels);
+        var changed = new HashMap<>(labels());
         changed.put(key, value);
         return withLabels(changed);
     }
 
     public ServiceSpec withoutLabel(String key) {
-        var changed = new HashMap<>(labels);
+        var changed = new HashMap<>(labels());
         changed.remove(key);
         return withLabels(changed);
     }
@@ -360,16 +420,11 @@ public record ServiceSpec(
 
     /// @throws IllegalArgumentException if its labels describe invalid routes, or routes that cannot reach it
     public void checkRoutes() {
-        if (!Route.anyIn(labels)) {
+        if (settings.routing().checked().isEmpty()) {
             return;
         }
-        Route.of(labels);
-        Acme.of(labels);
-        boolean onClusterNetwork =
-                task.networks().stream()
-                        .anyMatch(each ->
-                                !NetworkAttachmentConfig.ON_EVERY_NODE.contains(each.target()));
-        if (job() || endpointMode() != EndpointMode.VIP || !onClusterNetwork) {
+
+        if (job() || endpointMode() != EndpointMode.VIP || !usesClusterNetwork()) {
             throw new IllegalArgumentException(
                     "a route needs a service that is not a job, uses endpoint mode vip and is attached to a cluster network");
         }

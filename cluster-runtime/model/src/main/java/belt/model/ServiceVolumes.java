@@ -113,7 +113,7 @@ public record ServiceVolumes(ServiceSpec spec) {
 
     /// The volumes that the service's label claims.
     public List<String> listed() {
-        return isGlobal() ? List.of() : names(ClaimLabel.written(spec.labels()));
+        return isGlobal() ? List.of() : names(spec.claims().volumes());
     }
 
     public boolean lists(String volume) {
@@ -121,11 +121,11 @@ public record ServiceVolumes(ServiceSpec spec) {
     }
 
     public boolean listsByDefault(String volume) {
-        return lists(volume) && contains(names(ClaimLabel.byDefault(spec.labels())), volume);
+        return lists(volume) && contains(names(spec.claims().byDefault()), volume);
     }
 
     public boolean allowsOverlap(String volume) {
-        return contains(names(ClaimLabel.overlapping(spec.labels())), volume);
+        return contains(names(spec.claims().overlapping()), volume);
     }
 
     /// Whether tasks of other projects must not start beside a task of this service that writes to the volume.

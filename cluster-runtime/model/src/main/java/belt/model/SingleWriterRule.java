@@ -80,8 +80,7 @@ public record SingleWriterRule(
 
     /// The label, as `NAME=VALUE`, that lets the replicas share this volume in addition to those that they share already.
     public String overlapLabel(String volume) {
-        return Stream.concat(
-                        ClaimLabel.overlapping(wanted.spec().labels()).stream(), Stream.of(volume))
+        return Stream.concat(wanted.spec().claims().overlapping().stream(), Stream.of(volume))
                 .collect(Collectors.joining(",", ClaimLabel.OVERLAP + "=", ""));
     }
 }

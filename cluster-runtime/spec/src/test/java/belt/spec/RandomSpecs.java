@@ -1,11 +1,13 @@
 package belt.spec;
 
 import belt.model.Resources;
+import belt.model.setting.ServiceSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,7 @@ public final class RandomSpecs {
         }
         return switch (type.getSimpleName()) {
             case "String" -> word();
+            case "ServiceSettings" -> new ServiceSettings(Map.of(word(), word()));
             case "boolean", "Boolean" -> random.nextBoolean();
             case "int" -> random.nextInt(1, 65_536);
             case "long", "Long" -> random.nextLong(1, 1L << 40);

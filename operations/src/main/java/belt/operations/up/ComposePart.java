@@ -6,7 +6,6 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
-import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -190,7 +189,7 @@ public final class ComposePart {
     public List<String> nodePackages() {
         var packages = new TreeSet<String>();
         for (ServiceSpec service : spec.map(stack -> stack.services().values()).orElse(List.of())) {
-            if (!Route.find(service.labels()).isEmpty()) {
+            if (!service.routes().isEmpty()) {
                 packages.add("haproxy");
             }
             if (BackupSpecs.findVolume(service).isPresent()) {

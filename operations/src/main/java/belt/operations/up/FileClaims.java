@@ -52,10 +52,10 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
         }
         Set<String> optedOut =
                 services.stream()
-                        .filter(each -> each.spec().labels().containsKey(ClaimLabel.NAME))
+                        .filter(each -> each.spec().claims().declared())
                         .flatMap(each -> each.used().stream().filter(volume -> !each.lists(volume)))
                         .collect(Collectors.toSet());
-        Map<String, String> manual = manualClaims(state);
+        Map<String, List<String>> manual = manualClaims(state);
         ClaimPlan plan =
                 ClaimPlan.of(
                         new ClaimRequest(
@@ -97,9 +97,9 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
     }
 
     /// The claim labels that were not set by `up`, by service. Like other such labels, they stay.
-    private static Map<String, String> manualClaims(VolumeState state) {
+    private static Map<String, List<String>> manualClaims(VolumeState state) {
         return state.services().stream()
-                .filter(each -> each.spec().labels().containsKey(ClaimLabel.NAME))
+                .filter(each -> each.spec().claims().declared())
                 .filter(each ->
                         !AppliedService.parse(
                                         each.spec().labels().getOrDefault(AppliedService.LABEL, ""))
@@ -107,16 +107,16 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
                                 .contains(ClaimLabel.NAME))
                 .collect(
                         Collectors.toMap(
-                                ServiceVolumes::service,
-                                each -> each.spec().labels().getOrDefault(ClaimLabel.NAME, "")));
+                                ServiceVolumes::service, each -> each.spec().claims().volumes()));
     }
 
     private static ServiceVolumes withManualClaims(
-            ServiceVolumes service, Map<String, String> manual) {
-        String label = manual.get(service.service());
-        return label == null || service.spec().labels().containsKey(ClaimLabel.NAME)
+            ServiceVolumes service, Map<String, List<String>> manual) {
+        List<String> volumes = manual.get(service.service());
+        return volumes == null || service.spec().claims().declared()
                 ? service
-                : new ServiceVolumes(service.spec().withLabel(ClaimLabel.NAME, label));
+                : new ServiceVolumes(
+                        service.spec().withClaims(service.spec().claims().declaring(volumes)));
     }
 
     /// The file's machines as the nodes that they become.

@@ -3,7 +3,6 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.term.Interrupts;
 import belt.model.route.ProxyLabels;
-import belt.model.route.Route;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.RouteState;
@@ -19,7 +18,7 @@ public final class RouteReport {
     public static void show(Call call, Apis apis, Collection<String> services)
             throws InterruptedException {
         if (apis.recentManager().services().list().stream()
-                .noneMatch(each -> services.contains(each.name()) && Route.anyIn(each.labels()))) {
+                .noneMatch(each -> services.contains(each.name()) && each.spec().hasRoutes())) {
             return;
         }
         List<RouteState> states;

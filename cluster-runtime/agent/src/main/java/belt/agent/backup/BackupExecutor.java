@@ -6,7 +6,6 @@ import belt.agent.task.Executor;
 import belt.agent.task.TaskWork;
 import belt.agent.volume.EngineVolumes;
 import belt.model.TaskId;
-import belt.model.backup.BackupSettings;
 import belt.model.backup.RepositoryRequest;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -42,9 +41,7 @@ public final class BackupExecutor implements Executor, AutoCloseable {
 
     @Override
     public Controller controller(TaskWork work) {
-        boolean internal =
-                RepositoryRequest.isJob(work.spec())
-                        || BackupSettings.find(work.spec()).isPresent();
+        boolean internal = RepositoryRequest.isJob(work.spec()) || work.spec().backup().isPresent();
         // The previous version of beltd may have started the task as a process.
         return internal && !processes.hasStarted(work.id())
                 ? new BackupController(new BackupTask(host, work), running)

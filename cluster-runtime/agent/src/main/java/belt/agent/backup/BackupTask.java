@@ -101,7 +101,7 @@ record BackupTask(BackupHost host, TaskWork work) {
     }
 
     private Optional<BackupSettings> findBackup() {
-        return BackupSettings.find(work.spec());
+        return work.spec().backup();
     }
 
     private BackupLeader leader(BackupSettings settings) {

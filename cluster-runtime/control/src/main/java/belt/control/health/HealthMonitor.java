@@ -182,7 +182,7 @@ public final class HealthMonitor implements AutoCloseable {
                 continue;
             }
             services.check(service);
-            for (Route route : Route.find(service.spec().labels())) {
+            for (Route route : service.spec().routes()) {
                 services.checkRoute(service, route, proxyOutage);
                 if (route.https()) {
                     httpsHosts.putIfAbsent(route.host(), service.spec().name());

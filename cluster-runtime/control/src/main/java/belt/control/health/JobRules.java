@@ -23,7 +23,8 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                 || RepositoryRequest.isJob(job.spec())) {
             return;
         }
-        BackupSettings.find(job.spec())
+        job.spec()
+                .backup()
                 .ifPresentOrElse(settings -> checkBackup(job, settings), () -> checkJob(job));
     }
 

@@ -6,7 +6,6 @@ import belt.model.Service;
 import belt.model.StoredFile;
 import belt.model.StoredResource;
 import belt.model.route.ProxyLabels;
-import belt.model.route.Route;
 import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
@@ -135,8 +134,7 @@ public final class Https implements AutoCloseable {
 
     private static boolean matters(@Nullable Service service) {
         return service != null
-                && (Route.anyIn(service.spec().labels())
-                        || ProxyLabels.isProxy(service.spec().labels()));
+                && (service.spec().hasRoutes() || ProxyLabels.isProxy(service.spec().labels()));
     }
 
     private static boolean matters(@Nullable StoredFile file) {

@@ -24,7 +24,6 @@ import belt.model.TaskState;
 import belt.model.UpdateConfig;
 import belt.model.UpdateOrder;
 import belt.model.route.ProxyLabels;
-import belt.model.route.RouteLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.HashMap;
@@ -68,7 +67,7 @@ final class ProxySpec {
         entries.forEach(entry ->
                 labels.computeIfAbsent(
                         ProxyLabels.SERVES + entry.service().value(),
-                        _ -> RouteLabels.digest(entry.spec().labels())));
+                        _ -> entry.spec().settings().routingDigest()));
         List<NetworkAttachmentConfig> networks =
                 entries.stream()
                         .map(RouteTable.Entry::network)

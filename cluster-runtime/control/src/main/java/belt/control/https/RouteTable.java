@@ -6,6 +6,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.route.Acme;
 import belt.model.route.Route;
+import belt.model.route.Routing;
 import belt.model.state.HostCertificate;
 import belt.store.SpecNetworks;
 import belt.store.View;
@@ -50,7 +51,7 @@ record RouteTable(List<Entry> entries) {
     static RouteTable of(View view) {
         var places = new HashMap<String, Entry>();
         view.services().stream()
-                .filter(service -> Route.anyIn(service.spec().labels()))
+                .filter(service -> service.spec().hasRoutes())
                 .sorted(
                         Comparator.comparing((Service service) -> service.meta().createdAt())
                                 .thenComparing(Service::id))
@@ -82,16 +83,18 @@ record RouteTable(List<Entry> entries) {
             return List.of();
         }
         String address = way.get().addresses().getFirst().replaceFirst("/.*", "");
-        try {
-            Acme acme = Acme.of(spec.labels());
-            return Route.of(spec.labels()).stream()
-                    .map(route ->
-                            new Entry(
-                                    route, service.id(), spec, acme, way.get().network(), address))
-                    .toList();
-        } catch (IllegalArgumentException _) {
-            return List.of(); // an older manager has stored them unchecked
-        }
+        return spec.routing().stream()
+                .flatMap(routing ->
+                        routing.routes().stream()
+                                .map(route ->
+                                        new Entry(
+                                                route,
+                                                service.id(),
+                                                spec,
+                                                routing.acme(),
+                                                way.get().network(),
+                                                address)))
+                .toList();
     }
 
     /// For each host name with HTTPS, the route that says where its certificate comes from: one with a certificate of its own, else one
@@ -102,8 +105,8 @@ record RouteTable(List<Entry> entries) {
                 .filter(entry -> entry.route().https())
                 .sorted(
                         Comparator.comparing((Entry entry) -> !entry.isOwn())
-                                .thenComparing(
-                                        entry -> !entry.spec().labels().containsKey(Acme.DIRECTORY))
+                                .thenComparing(entry ->
+                                        entry.spec().routing().filter(Routing::namesCa).isEmpty())
                                 .thenComparing(entry -> entry.route().path()))
                 .forEach(entry -> hosts.putIfAbsent(entry.route().host(), entry));
         return hosts;

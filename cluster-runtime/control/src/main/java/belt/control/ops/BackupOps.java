@@ -8,6 +8,7 @@ import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
 import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
@@ -193,7 +194,7 @@ public final class BackupOps {
         return request.map(RepositoryRequest::settings)
                 .or(() ->
                         view.spec(task.serviceId(), task.specVersion())
-                                .flatMap(BackupSettings::find))
+                                .flatMap(ServiceSpec::backup))
                 .map(settings -> plan(view, node, task, settings));
     }
 
@@ -207,7 +208,7 @@ public final class BackupOps {
         Stream.concat(
                         Stream.of(own),
                         view.services().stream()
-                                .flatMap(service -> BackupSettings.find(service.spec()).stream())
+                                .flatMap(service -> service.spec().backup().stream())
                                 .filter(other ->
                                         related.contains(other.volume()) && own.combinesWith(other))
                                 .sorted(Comparator.comparing(BackupSettings::volume)))
@@ -244,7 +245,7 @@ public final class BackupOps {
                 .flatMap(past ->
                         view
                                 .spec(past.serviceId(), past.specVersion())
-                                .flatMap(BackupSettings::find)
+                                .flatMap(ServiceSpec::backup)
                                 .stream())
                 .anyMatch(past -> past.repository().equals(repository));
     }

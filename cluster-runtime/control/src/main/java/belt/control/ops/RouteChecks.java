@@ -14,10 +14,9 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
-import belt.model.route.Acme;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
-import belt.model.route.RouteLabels;
+import belt.model.route.Routing;
 import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.pki.storage.DataKey;
@@ -27,7 +26,6 @@ import belt.store.View;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// What a service's routes need in the cluster. The leader serves whatever is stored, so a fault has to be refused before.
 public final class RouteChecks {
@@ -36,24 +34,24 @@ public final class RouteChecks {
     /// @throws BeltException.InvalidInput if a route is wrong, or the proxy could not serve it
     /// @throws BeltException.Conflict if another service has the same host name and path
     static void check(View view, ServiceId id, ServiceSpec spec) {
-        if (!Route.anyIn(spec.labels())) {
+        if (!spec.hasRoutes()) {
             return;
         }
-        List<Route> routes;
-        Acme acme;
+
         try {
             spec.checkRoutes();
-            routes = Route.of(spec.labels());
-            acme = Acme.of(spec.labels());
+
         } catch (IllegalArgumentException e) {
             throw wrong(spec, String.valueOf(e.getMessage()));
         }
 
+        Routing routing = spec.routing().orElseThrow();
+        List<Route> routes = routing.routes();
         for (Node node : view.managers()) {
             if (!node.description().knowsHttps()) {
                 throw SwarmTexts.managerTooOld("route", "routes", node);
             }
-            if (!node.description().knowsProxyOptions() && Route.needsProxyOptions(spec.labels())) {
+            if (!node.description().knowsProxyOptions() && routing.needsProxyOptions()) {
                 throw SwarmTexts.managerTooOld(
                         "route", "wildcard hosts and the key protocol", node);
             }
@@ -68,8 +66,8 @@ public final class RouteChecks {
         routes.stream()
                 .filter(route -> !route.certificate().isEmpty())
                 .forEach(route -> requireCertificate(view, spec, route));
-        if (!acme.root().isEmpty()) {
-            requireRoot(view, spec, acme.root());
+        if (!routing.acme().root().isEmpty()) {
+            requireRoot(view, spec, routing.acme().root());
         }
     }
 
@@ -99,7 +97,7 @@ public final class RouteChecks {
     }
 
     private static void requireFree(ServiceSpec spec, List<Route> routes, ServiceSpec other) {
-        for (Route taken : Route.find(other.labels())) {
+        for (Route taken : other.routes()) {
             if (routes.stream().anyMatch(route -> route.place().equals(taken.place()))) {
                 throw new BeltException.Conflict(
                         ControlProblem.ROUTE_TAKEN,
@@ -176,17 +174,13 @@ public final class RouteChecks {
 
     /// The names of the services whose routes need a secret or config.
     static List<String> usersOf(View view, StoredFile file) {
-        Predicate<String> names =
-                file.kind() == FileKind.SECRET
-                        ? RouteLabels::namesSecret
-                        : RouteLabels::namesConfig;
+
         return view.services().stream()
                 .map(Service::spec)
                 .filter(spec ->
-                        spec.labels().entrySet().stream()
-                                .anyMatch(label ->
-                                        names.test(label.getKey())
-                                                && label.getValue().equalsIgnoreCase(file.name())))
+                        spec.settings()
+                                .routeFiles(file.kind())
+                                .anyMatch(file.name()::equalsIgnoreCase))
                 .map(ServiceSpec::name)
                 .sorted()
                 .toList();
@@ -205,7 +199,7 @@ public final class RouteChecks {
                 && view.services().stream()
                         .map(Service::spec)
                         .noneMatch(spec ->
-                                Route.anyIn(spec.labels())
+                                spec.hasRoutes()
                                         && NetworkReferences.ids(spec).contains(network.id()));
     }
 

@@ -11,7 +11,6 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
-import belt.model.route.Route;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -222,7 +221,7 @@ public final class ServiceOps {
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
     private boolean isStored(Service service, long version, boolean releasesClaims) {
-        if (!Route.anyIn(service.spec().labels())) {
+        if (!service.spec().hasRoutes()) {
             return isCommitted(service, version, releasesClaims);
         }
         synchronized (routes) {

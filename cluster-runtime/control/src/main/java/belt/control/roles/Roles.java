@@ -10,7 +10,7 @@ import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Role;
-import belt.model.route.Route;
+import belt.model.route.Routing;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Proposer;
@@ -162,7 +162,8 @@ public final class Roles implements AutoCloseable {
         }
         if (!node.knowsProxyOptions()
                 && view.services().stream()
-                        .anyMatch(each -> Route.needsProxyOptions(each.spec().labels()))) {
+                        .flatMap(each -> each.spec().routing().stream())
+                        .anyMatch(Routing::needsProxyOptions)) {
             return tooOld(node, "wildcard and h2c routes");
         }
         if (cluster == null) {

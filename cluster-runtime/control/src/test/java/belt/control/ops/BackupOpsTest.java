@@ -61,8 +61,8 @@ class BackupOpsTest {
 
     private Task start(String volume, String repository) {
         BackupSettings ofOlderVersion =
-                BackupSettings.find(
-                                Map.of(BackupSettings.LABEL, volume),
+                BackupSettings.findInScriptArguments(
+                                volume,
                                 List.of(
                                         "sh",
                                         "-c",
@@ -211,8 +211,7 @@ class BackupOpsTest {
                 .extracting(BackupPlan.Member::volume)
                 .containsExactly("wal", "data");
         assertThat(plan.exclusion()).isEqualTo(call(logs, null).exclusion());
-        assertThat(BackupSettings.find(plan.settings().labels(), List.of()))
-                .contains(plan.settings());
+        assertThat(BackupSettings.of(plan.settings().labels())).contains(plan.settings());
     }
 
     @Test

@@ -2,6 +2,7 @@ package belt.core.codec;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -25,6 +26,10 @@ final class Field {
     private final Form form;
     private final boolean nullable;
     private final MethodHandle getter;
+
+    /// Null unless the component is {@link MapEncoded}.
+    private final @Nullable Constructor<?> fromMap;
+
     private volatile @Nullable Object missing;
 
     private Field(
@@ -33,22 +38,31 @@ final class Field {
             Shape shape,
             Form form,
             boolean nullable,
-            MethodHandle getter) {
+            MethodHandle getter,
+            @Nullable Constructor<?> fromMap) {
         this.name = name;
         this.number = number;
         this.shape = shape;
         this.form = form;
         this.nullable = nullable;
         this.getter = getter;
+        this.fromMap = fromMap;
     }
 
-    static Field of(int number, RecordComponent component, MethodHandle accessor) {
+    static Field of(int number, RecordComponent component, MethodHandle accessor)
+            throws NoSuchMethodException {
         Class<?> raw = component.getType();
-        Shape shape = raw == List.class ? Shape.LIST : raw == Map.class ? Shape.MAP : Shape.SINGLE;
+        boolean encoded = MapEncoded.class.isAssignableFrom(raw);
+        Shape shape =
+                raw == List.class
+                        ? Shape.LIST
+                        : raw == Map.class || encoded ? Shape.MAP : Shape.SINGLE;
         Class<?> element =
-                shape == Shape.SINGLE
-                        ? raw
-                        : argument(component.getGenericType(), shape == Shape.MAP ? 1 : 0);
+                switch (shape) {
+                    case SINGLE -> raw;
+                    case LIST -> argument(component.getGenericType(), 0);
+                    case MAP -> encoded ? String.class : argument(component.getGenericType(), 1);
+                };
         boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
         return new Field(
                 component.getDeclaringRecord().getSimpleName() + "." + component.getName(),
@@ -56,7 +70,8 @@ final class Field {
                 shape,
                 Form.of(element),
                 nullable,
-                accessor.asType(MethodType.methodType(Object.class, Object.class)));
+                accessor.asType(MethodType.methodType(Object.class, Object.class)),
+                encoded ? raw.getConstructor(Map.class) : null);
     }
 
     private static Class<?> argument(Type type, int index) {
@@ -110,7 +125,12 @@ final class Field {
                     form.write(out, element);
                 }
             }
-            case MAP -> writeMap(out, (Map<?, ?>) value);
+            case MAP ->
+                    writeMap(
+                            out,
+                            value instanceof MapEncoded encoded
+                                    ? encoded.toMap()
+                                    : (Map<?, ?>) value);
         }
     }
 
@@ -152,7 +172,10 @@ final class Field {
         }
     }
 
-    @Nullable Object finish(@Nullable Object read) {
+    @Nullable Object finish(@Nullable Object read) throws ReflectiveOperationException {
+        if (fromMap != null) {
+            return fromMap.newInstance(read == null ? Map.of() : read);
+        }
         if (read != null || nullable) {
             return read;
         }

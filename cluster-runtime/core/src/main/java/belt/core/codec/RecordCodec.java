@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Component types: boolean, int, long, double, their boxed forms, String, enums, {@link java.time.Instant},
 /// {@link java.time.Duration}, {@link belt.core.Secret}, {@link belt.core.Bytes}, records, sealed interfaces of records,
-/// and `List` and `Map<String, …>` of those.
+/// and `List` and `Map<String, …>` of those; also {@link MapEncoded} types.
 public final class RecordCodec<T> {
     private static final ClassValue<RecordCodec<?>> CODECS =
             new ClassValue<>() {
@@ -110,10 +110,10 @@ public final class RecordCodec<T> {
                 in.skip(wire);
             }
         }
-        for (int i = 0; i < values.length; i++) {
-            values[i] = fields[i].finish(values[i]);
-        }
         try {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = fields[i].finish(values[i]);
+            }
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
             // a record's own validation, or a component of the wrong form

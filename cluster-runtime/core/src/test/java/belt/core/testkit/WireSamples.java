@@ -2,6 +2,7 @@ package belt.core.testkit;
 
 import belt.core.Bytes;
 import belt.core.Secret;
+import belt.core.codec.MapEncoded;
 import belt.core.codec.WireWriter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -40,7 +41,8 @@ public final class WireSamples {
     private void writeRecord(Class<?> type, int depth) {
         RecordComponent[] components = type.getRecordComponents();
         for (int i = 0; i < components.length; i++) {
-            Class<?> raw = components[i].getType();
+            boolean encoded = MapEncoded.class.isAssignableFrom(components[i].getType());
+            Class<?> raw = encoded ? Map.class : components[i].getType();
             boolean many = raw == List.class || raw == Map.class;
             int times = many ? depth > DEEPEST ? 0 : random.nextInt(3) : 1;
             for (; times > 0; times--) {
@@ -48,7 +50,9 @@ public final class WireSamples {
                     key(i, 2);
                     int start = out.beginNested();
                     out.writeString(text());
-                    writeValue(argument(components[i].getGenericType(), 1), depth + 1);
+                    writeValue(
+                            encoded ? String.class : argument(components[i].getGenericType(), 1),
+                            depth + 1);
                     out.endNested(start);
                 } else {
                     Class<?> element = many ? argument(components[i].getGenericType(), 0) : raw;

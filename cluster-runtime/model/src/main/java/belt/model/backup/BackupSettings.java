@@ -1,17 +1,13 @@
 package belt.model.backup;
 
-import belt.model.ServiceSpec;
-import belt.model.TaskRuntime;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/// How a volume is backed up. The settings are stored in the labels of the volume's backup job.
+/// How a volume is backed up. The settings belong to the volume's backup job.
 ///
 /// @param repository a directory on the node, or a restic repository URL
 /// @param keep the number of backups to keep; 0 keeps all
@@ -73,37 +69,13 @@ public record BackupSettings(
                         timeout.toString()));
     }
 
-    public static Optional<BackupSettings> find(ServiceSpec spec) {
-        return spec.task().runtime() == TaskRuntime.EXEC
-                ? find(
-                        spec.labels(),
-                        Stream.concat(
-                                        spec.task().container().command().stream(),
-                                        spec.task().container().args().stream())
-                                .toList())
-                : Optional.empty();
-    }
-
-    /// @return empty unless the labels and the command are those of a valid backup job
-    public static Optional<BackupSettings> find(Map<String, String> labels, List<String> command) {
-        String volume = labels.get(LABEL);
-        if (volume == null) {
-            return Optional.empty();
-        }
-        try {
-            return findInScriptArguments(volume, command).or(() -> findInLabels(volume, labels));
-        } catch (NumberFormatException | DateTimeParseException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<BackupSettings> findInLabels(
-            String volume, Map<String, String> labels) {
+    /// The inverse of {@link #labels}; throws if a number or a duration is malformed.
+    public static Optional<BackupSettings> of(Map<String, String> labels) {
         UnaryOperator<String> value = key -> labels.getOrDefault(PREFIX + key, "");
         return Optional.ofNullable(labels.get(PREFIX + "repository"))
                 .map(repository ->
                         new BackupSettings(
-                                volume,
+                                labels.getOrDefault(LABEL, ""),
                                 repository,
                                 Long.parseLong(value.apply("keep")),
                                 value.apply("service"),
@@ -114,9 +86,11 @@ public record BackupSettings(
     }
 
     /// Older versions of belt write `sh -c SCRIPT backup VOLUME REPOSITORY KEEP SERVICE BEFORE`, and do not update the labels.
-    private static Optional<BackupSettings> findInScriptArguments(
+    public static Optional<BackupSettings> findInScriptArguments(
             String volume, List<String> command) {
-        return command.size() == 9 && command.get(3).equals("backup")
+        return command.size() == 9
+                        && command.get(3).equals("backup")
+                        && command.get(6).matches("[0-9]{1,18}")
                 ? Optional.of(
                         new BackupSettings(
                                 volume,

@@ -79,13 +79,6 @@ public record Route(
                 || host.equalsIgnoreCase(name.replaceFirst("^[^.]+", "*"));
     }
 
-    /// Whether the labels use wildcards or `protocol`. An older leader would stop serving all routes of such a service.
-    public static boolean needsProxyOptions(Map<String, String> labels) {
-        return find(labels).stream().anyMatch(Route::isWildcard)
-                || labels.keySet().stream()
-                        .anyMatch(label -> label.startsWith(PREFIX) && label.endsWith(".protocol"));
-    }
-
     /// The name in lower case.
     ///
     /// @throws IllegalArgumentException with words that follow the text in a message
@@ -133,11 +126,6 @@ public record Route(
         return text.equals("true");
     }
 
-    /// Whether a service with these labels asks for any route.
-    public static boolean anyIn(Map<String, String> labels) {
-        return labels.keySet().stream().anyMatch(label -> label.startsWith(PREFIX));
-    }
-
     /// A service's routes, in the order of their names.
     ///
     /// @throws IllegalArgumentException with a sentence on the first fault
@@ -169,15 +157,6 @@ public record Route(
             }
         }
         return List.copyOf(routes.values());
-    }
-
-    /// As {@link #of}; none if the labels are wrong, which an older manager lets pass.
-    public static List<Route> find(Map<String, String> labels) {
-        try {
-            return of(labels);
-        } catch (IllegalArgumentException _) {
-            return List.of();
-        }
     }
 
     private static Route read(Map<String, String> labels, String prefix) {

@@ -54,7 +54,10 @@ public final class Cron {
 
     private final boolean fixedTime;
 
-    private Cron(String[] fields) {
+    private final String text;
+
+    private Cron(String text, String[] fields) {
+        this.text = text;
         minutes = numbers(FIELDS.get(0), fields[0]);
         hours = numbers(FIELDS.get(1), fields[1]);
         days = numbers(FIELDS.get(2), fields[2]);
@@ -74,11 +77,16 @@ public final class Cron {
                     "expected minute, hour, day, month and weekday, such as '30 3 * * *', or @hourly, @daily,"
                             + " @weekly, @monthly or @yearly");
         }
-        var cron = new Cron(fields);
+        var cron = new Cron(text, fields);
         if (cron.findAfter(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {
             throw new IllegalArgumentException("a date that never occurs");
         }
         return cron;
+    }
+
+    /// The expression as it was written.
+    public String text() {
+        return text;
     }
 
     private static BitSet numbers(Field field, String text) {

@@ -62,15 +62,6 @@ public record Schedule(Cron cron, ZoneId zone, Overlap overlap) {
                         read(labels, OVERLAP, "skip", Overlap::parse)));
     }
 
-    /// Empty too if it cannot be read: an older manager stores any label.
-    public static Optional<Schedule> find(Map<String, String> labels) {
-        try {
-            return of(labels);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
-    }
-
     private static <T> T read(
             Map<String, String> labels,
             String label,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,10 +21,18 @@ class AutoscaleTest {
                 .collect(Collectors.toMap(pair -> Autoscale.PREFIX + pair[0], pair -> pair[1]));
     }
 
+    private static Optional<Autoscale> resolve(
+            Map<String, String> labels,
+            boolean replicated,
+            Autoscale.Grant cpus,
+            Autoscale.Grant memory) {
+        return ScalingPolicy.of(labels).map(policy -> policy.resolve(replicated, cpus, memory));
+    }
+
     @Test
     void aPercentageIsOfTheReservationOrElseTheLimit() {
         assertThat(
-                        Autoscale.of(
+                        resolve(
                                 labels("max=5 cpus=50% memory=75%"),
                                 true,
                                 new Autoscale.Grant(400, 1000),
@@ -35,12 +44,7 @@ class AutoscaleTest {
 
     @Test
     void amountsNeedNoReferenceAndShrinkingIsNeverQuickerThanGrowing() {
-        assertThat(
-                        Autoscale.of(
-                                labels("min=2 max=2 cpus=.25 memory=1M up_after=10m"),
-                                true,
-                                NONE,
-                                NONE))
+        assertThat(resolve(labels("min=2 max=2 cpus=.25 memory=1M up_after=10m"), true, NONE, NONE))
                 .contains(
                         new Autoscale(
                                 2,
@@ -76,15 +80,14 @@ class AutoscaleTest {
                     """)
     void refusesWhatCannotWork(String pairs, String why) {
         var cpus = new Autoscale.Grant(0, 1_000_000_000);
-        assertThatThrownBy(() -> Autoscale.of(labels(pairs), true, cpus, NONE))
+        assertThatThrownBy(() -> resolve(labels(pairs), true, cpus, NONE))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(why);
-        assertThat(Autoscale.find(labels(pairs), true, cpus, NONE)).isEmpty();
     }
 
     @Test
     void refusesAServiceWithoutReplicas() {
-        assertThatThrownBy(() -> Autoscale.of(labels("max=3 cpus=1"), false, NONE, NONE))
+        assertThatThrownBy(() -> resolve(labels("max=3 cpus=1"), false, NONE, NONE))
                 .hasMessageContaining("only a replicated service");
     }
 }

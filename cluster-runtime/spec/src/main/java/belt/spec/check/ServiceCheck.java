@@ -103,7 +103,7 @@ public final class ServiceCheck {
 
     private static void schedule(ServiceSpec spec) {
         try {
-            if (Schedule.of(spec.labels()).isPresent() && !spec.mode().isJob()) {
+            if (spec.settings().schedule().checked().isPresent() && !spec.mode().isJob()) {
                 throw Rpc.invalidArgument(
                         "only a job can have the label "
                                 + Schedule.CRON
@@ -132,8 +132,8 @@ public final class ServiceCheck {
     }
 
     private static void claims(ServiceSpec spec) {
-        requireVolumeNames(ClaimLabel.NAME, ClaimLabel.written(spec.labels()));
-        requireVolumeNames(ClaimLabel.OVERLAP, ClaimLabel.overlapping(spec.labels()));
+        requireVolumeNames(ClaimLabel.NAME, spec.claims().volumes());
+        requireVolumeNames(ClaimLabel.OVERLAP, spec.claims().overlapping());
     }
 
     private static void requireVolumeNames(String label, List<String> volumes) {

@@ -6,6 +6,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.model.UpdateConfig;
+import belt.model.setting.ServiceSettings;
 import belt.spec.ApiError;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class ServiceSpecJson {
     public static ServiceSpec read(Fields spec) {
         return new ServiceSpec(
                 spec.text("Name"),
-                spec.textMap("Labels"),
+                new ServiceSettings(spec.textMap("Labels")),
                 task(spec),
                 mode(spec.object("Mode")),
                 update(spec.objectIfAny("UpdateConfig")),

@@ -102,7 +102,7 @@ public final class CertificateInspector {
             if (ProxyLabels.isProxy(service.labels())) {
                 service.spec().container().secrets().forEach(each -> served.add(each.id()));
             }
-            Route.find(service.labels()).stream()
+            service.spec().routes().stream()
                     .filter(Route::https)
                     .map(Route::host)
                     .forEach(host ->

@@ -1,10 +1,10 @@
 package belt.operations.applications.bind;
 
-import belt.core.ClaimLabel;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.setting.Claims;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Rewrites the bind mounts of services. Used once.
@@ -195,21 +194,17 @@ final class BindPlanner {
                                         .formatted(spec.name(), bind.mount().target()));
                     }
                     // replicas share a bind, as they do under Compose
-                    return withListed(
-                            replicas ? withListed(spec, ClaimLabel.OVERLAP, volume) : spec,
-                            ClaimLabel.NAME,
-                            volume);
+                    Claims claims =
+                            spec.claims().withVolumes(plus(spec.claims().volumes(), volume));
+                    return spec.withClaims(
+                            replicas
+                                    ? claims.withOverlapping(plus(claims.overlapping(), volume))
+                                    : claims);
                 });
     }
 
-    private static ServiceSpec withListed(ServiceSpec spec, String label, BindVolume volume) {
-        return spec.withLabel(
-                label,
-                Stream.of((spec.labels().getOrDefault(label, "") + "," + volume.name()).split(","))
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(",")));
+    private static List<String> plus(List<String> names, BindVolume volume) {
+        return Stream.concat(names.stream(), Stream.of(volume.name())).distinct().sorted().toList();
     }
 
     /// @return the source for the mount

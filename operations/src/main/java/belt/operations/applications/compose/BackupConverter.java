@@ -7,6 +7,7 @@ import belt.core.Durations;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.backup.BackupSettings;
+import belt.model.setting.Claims;
 import belt.operations.applications.bind.BindKind;
 import belt.operations.applications.bind.BindVolume;
 import belt.operations.applications.stack.BackupSpecs;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Turns `x-belt.backup` of a stack's volumes and bind mounts into backup jobs. The key of a bind is its relative path, such as `./pgdata`.
@@ -205,8 +205,7 @@ record BackupConverter(Namespace names) {
                                 ? duration(key, "max_pause", BackupSettings.DEFAULT_MAX_PAUSE)
                                 : Duration.ZERO,
                         duration(key, "timeout", BackupSettings.DEFAULT_TIMEOUT));
-        var labels = new TreeMap<>(settings.labels());
-        labels.put(ClaimLabel.NAME, volume);
+
         JsonObject service =
                 JsonObject.empty()
                         .put(secrets, "secrets")
@@ -217,10 +216,10 @@ record BackupConverter(Namespace names) {
                                 "x-belt",
                                 "schedule")
                         .put("replicated-job", "deploy", "mode")
-                        .put("none", "deploy", "restart_policy", "condition")
-                        .put(labels, "deploy", "labels");
-        return new ServiceConverter(names, job, service)
-                .convert()
+                        .put("none", "deploy", "restart_policy", "condition");
+        ServiceSpec spec = new ServiceConverter(names, job, service).convert();
+        return spec.withSettings(spec.settings().withBackup(settings))
+                .withClaims(Claims.NONE.declaring(List.of(volume)))
                 .withoutLabel(StackSpec.IMAGE_LABEL)
                 .changeTask(task -> task.withNetworks(List.of()).withRuntime(TaskRuntime.EXEC))
                 .withCommand(BackupSpecs.commandForOlderNodes(settings));

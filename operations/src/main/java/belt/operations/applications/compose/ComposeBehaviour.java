@@ -5,7 +5,6 @@ import belt.model.Dialect.Rule;
 import belt.model.RestartCondition;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
-import belt.model.route.Route;
 import belt.operations.applications.stack.AnonymousVolumes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ record ComposeBehaviour(Namespace names, String key, JsonObject service) {
     /// Whether another service, a rolling update or a route relies on the first health check.
     private boolean startsWhenHealthy(ServiceSpec spec) {
         return spec.update() != null
-                || Route.anyIn(spec.labels())
+                || spec.hasRoutes()
                 || Stream.concat(
                                 names.compose().section("services").values().stream(),
                                 names.compose().inactive().values().stream())

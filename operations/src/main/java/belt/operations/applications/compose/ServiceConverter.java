@@ -19,6 +19,7 @@ import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.UpdateConfig;
 import belt.model.UpdateOrder;
+import belt.model.setting.ServiceSettings;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
@@ -44,7 +45,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
         var spec =
                 new ServiceSpec(
                         names.service(key),
-                        labels(deploy),
+                        new ServiceSettings(labels(deploy)),
                         task(deploy),
                         mode(deploy),
                         rolling(deploy, "update_config"),
@@ -52,6 +53,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
                         endpoint(deploy),
                         null,
                         names.compose().dialect());
+        spec = new VolumeConverter(names).withClaims(spec, service);
         try {
             spec.checkAutoscale();
         } catch (IllegalArgumentException e) {
@@ -99,7 +101,7 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
     private Map<String, String> labels(JsonObject deploy) {
         Map<String, String> labels = names.labels(deploy.textMap("labels"));
         labels.putAll(new ExtensionLabels(names, key, service.object(ExtensionKeys.KEY)).convert());
-        labels.putAll(new VolumeConverter(names).labels(service));
+
         if (!names.stack().isEmpty()) {
             labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
         }

@@ -2,9 +2,9 @@ package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
 import belt.core.ClaimLabel;
-import java.util.LinkedHashMap;
+import belt.model.ServiceSpec;
+import belt.model.setting.Claims;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,10 +23,10 @@ record VolumeConverter(Namespace names) {
                         .distinct();
     }
 
-    /// The labels for a service's explicit claims, and for the volumes that allow overlap.
+    /// Sets a service's explicit claims, and the volumes that allow overlap. They take precedence over those in `deploy.labels`.
     ///
     /// @throws BeltException.InvalidInput if the name of a claimed volume depends on the node or the task
-    Map<String, String> labels(JsonObject service) {
+    ServiceSpec withClaims(ServiceSpec spec, JsonObject service) {
         List<String> keys = mounted(service).filter(this::isClaimed).toList();
         for (String key : keys) {
             if (!ClaimLabel.isClaimable(name(key))) {
@@ -36,13 +36,14 @@ record VolumeConverter(Namespace names) {
                                 "only the templates {{.Task.Slot}} and {{.Service.Name}} are allowed");
             }
         }
-        var labels = new LinkedHashMap<String, String>();
-        labels.put(ClaimLabel.NAME, joined(keys.stream()));
-        labels.put(
-                ClaimLabel.OVERLAP,
-                joined(mounted(service).filter(key -> extension(key).flag("overlap"))));
-        labels.values().removeIf(String::isEmpty);
-        return labels;
+        Claims claims =
+                keys.isEmpty()
+                        ? spec.claims()
+                        : spec.claims().withVolumes(claimable(keys.stream()));
+        List<String> overlapping =
+                claimable(mounted(service).filter(key -> extension(key).flag("overlap")));
+        return spec.withClaims(
+                overlapping.isEmpty() ? claims : claims.withOverlapping(overlapping));
     }
 
     /// The volumes with `claim: false`.
@@ -66,11 +67,8 @@ record VolumeConverter(Namespace names) {
                 .collect(Collectors.toSet());
     }
 
-    private String joined(Stream<String> keys) {
-        return keys.map(this::name)
-                .filter(ClaimLabel::isClaimable)
-                .sorted()
-                .collect(Collectors.joining(","));
+    private List<String> claimable(Stream<String> keys) {
+        return keys.map(this::name).filter(ClaimLabel::isClaimable).sorted().toList();
     }
 
     private JsonObject extension(String key) {

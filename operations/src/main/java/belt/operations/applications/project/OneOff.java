@@ -13,6 +13,8 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.TaskSpec;
+import belt.model.setting.Claims;
+import belt.model.setting.ServiceSettings;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The container of `compose run`: a job with the image, settings, networks and volumes of a service.
 ///
@@ -36,13 +37,7 @@ public record OneOff(
     public static final String LABEL = StackSpec.ONE_OFF_LABEL;
 
     private static final Set<String> INHERITED =
-            Set.of(
-                    StackLabel.NAME,
-                    StackSpec.IMAGE_LABEL,
-                    ClaimLabel.NAME,
-                    ClaimLabel.DEFAULT,
-                    ClaimLabel.OVERLAP,
-                    ClaimLabel.STACK_MARK);
+            Set.of(StackLabel.NAME, StackSpec.IMAGE_LABEL, ClaimLabel.STACK_MARK);
 
     public static boolean isOne(ServiceSpec spec) {
         return spec.labels().containsKey(LABEL);
@@ -78,15 +73,17 @@ public record OneOff(
         labels.keySet().retainAll(INHERITED);
         labels.put(LABEL, service.name());
         // it has its own anonymous volumes, and shares the others with the first replica
-        for (String label : List.of(ClaimLabel.NAME, ClaimLabel.DEFAULT, ClaimLabel.OVERLAP)) {
-            labels.computeIfPresent(
-                    label,
-                    (_, names) ->
-                            Stream.of(names.split(","))
-                                    .filter(each -> !AnonymousVolumes.isAnonymous(each))
-                                    .map(each -> ClaimLabel.filled(each, service.name(), 1))
-                                    .collect(Collectors.joining(",")));
-        }
+        UnaryOperator<List<String>> shared =
+                names ->
+                        names.stream()
+                                .filter(each -> !AnonymousVolumes.isAnonymous(each))
+                                .map(each -> ClaimLabel.filled(each, service.name(), 1))
+                                .toList();
+        Claims claims =
+                Claims.NONE
+                        .withVolumes(shared.apply(service.claims().volumes()))
+                        .withOverlapping(shared.apply(service.claims().overlapping()))
+                        .withDefaults(shared.apply(service.claims().byDefault()));
         labels.values().removeIf(String::isEmpty);
         List<Mount> mounts =
                 service.container().mounts().stream()
@@ -115,7 +112,7 @@ public record OneOff(
         var job =
                 new ServiceSpec(
                         name,
-                        labels,
+                        new ServiceSettings(labels).withClaims(claims),
                         task,
                         new ServiceMode.ReplicatedJob(1, 1),
                         null,
@@ -123,6 +120,7 @@ public record OneOff(
                         ports ? service.endpoint() : null,
                         null,
                         service.dialect());
+
         if (!ports) {
             job = job.withPrivatePorts(List.of());
         }

@@ -10,7 +10,6 @@ import belt.model.TaskState;
 import belt.model.TypedResource;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
-import belt.model.route.RouteLabels;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
 import belt.operations.Progress;
@@ -75,14 +74,13 @@ public final class RouteStates {
             List<ServiceSummary> services,
             Instant now,
             BackendProbes probes) {
-        if (services.stream().noneMatch(service -> Route.anyIn(service.labels()))) {
+        if (services.stream().noneMatch(service -> service.spec().hasRoutes())) {
             return List.of();
         }
         var states = new RouteStates(client, now, probes);
         return services.stream()
                 .flatMap(service ->
-                        Route.find(service.labels()).stream()
-                                .map(route -> Map.entry(service, route)))
+                        service.spec().routes().stream().map(route -> Map.entry(service, route)))
                 .gather(
                         Gatherers.mapConcurrent(
                                 ClusterClient.MAX_CONCURRENT_REQUESTS,
@@ -125,7 +123,7 @@ public final class RouteStates {
         String digest =
                 proxy.map(each -> each.labels().getOrDefault(ProxyLabels.SERVES + service.id(), ""))
                         .orElse("");
-        if (proxy.isEmpty() || !digest.equals(RouteLabels.digest(service.labels()))) {
+        if (proxy.isEmpty() || !digest.equals(service.spec().settings().routingDigest())) {
             return new RouteState(
                     service.name(),
                     route,

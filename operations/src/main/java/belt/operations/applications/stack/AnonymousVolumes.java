@@ -1,6 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.model.Dialect.Rule;
 import belt.model.Mount;
@@ -67,7 +66,7 @@ public final class AnonymousVolumes {
     /// Mounts and claims a volume at each of an image's paths that has no mount, in place of those for the previous image.
     public static ServiceSpec withImageVolumes(ServiceSpec spec, List<String> paths) {
         List<String> before = spec.container().imageVolumes();
-        var claims = new TreeSet<>(ClaimLabel.written(spec.labels()));
+        var claims = new TreeSet<>(spec.claims().volumes());
         var mounts = new ArrayList<Mount>();
         for (Mount mount : spec.container().mounts()) {
             if (before.contains(mount.target())) {
@@ -96,9 +95,7 @@ public final class AnonymousVolumes {
         }
         ServiceSpec mounted =
                 spec.changeContainer(container -> container.mounts(mounts).imageVolumes(after));
-        return claims.isEmpty()
-                ? mounted.withoutLabel(ClaimLabel.NAME)
-                : mounted.withLabel(ClaimLabel.NAME, String.join(",", claims));
+        return mounted.withClaims(spec.claims().withVolumes(claims));
     }
 
     private static Mount named(ServiceSpec spec, Mount mount) {

@@ -46,7 +46,7 @@ public final class BackupSpecs {
 
     /// The volume that a job backs up; empty for other services.
     public static Optional<String> findVolume(ServiceSpec spec) {
-        return Optional.ofNullable(spec.labels().get(BackupSettings.LABEL));
+        return spec.settings().backupVolume();
     }
 
     /// The name of the secret with the repository's password; empty for other services.

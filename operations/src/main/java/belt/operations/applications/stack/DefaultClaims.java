@@ -1,6 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.core.ClaimLabel;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides which volumes are claimed although the file does not ask for it, and adds them to the services' labels.
@@ -58,14 +56,10 @@ final class DefaultClaims {
         if (own.isEmpty()) {
             return service;
         }
-        String all =
-                Stream.concat(service.listed().stream(), own.stream())
-                        .sorted()
-                        .collect(Collectors.joining(","));
+        List<String> all = Stream.concat(service.listed().stream(), own.stream()).sorted().toList();
         return new ServiceVolumes(
                 service.spec()
-                        .withLabel(ClaimLabel.NAME, all)
-                        .withLabel(ClaimLabel.DEFAULT, String.join(",", own)));
+                        .withClaims(service.spec().claims().withVolumes(all).withDefaults(own)));
     }
 
     private boolean shouldClaim(String name, Set<String> claimed) {

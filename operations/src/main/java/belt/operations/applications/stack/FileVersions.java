@@ -138,7 +138,8 @@ final class FileVersions {
                                                 each.mode())
                                         : each)
                         .toList();
-        return StackRoutes.renamed(service, file.kind(), file.name(), version)
+        return service.withSettings(
+                        service.settings().withRouteFile(file.kind(), file.name(), version))
                 .changeContainer(container ->
                         file.kind() == FileKind.SECRET
                                 ? container.secrets(references)
@@ -204,7 +205,7 @@ final class FileVersions {
     static Stream<String> names(ServiceSpec service, FileKind kind) {
         return Stream.concat(
                 references(service, kind).map(FileReference::name),
-                StackRoutes.files(service, kind));
+                service.settings().routeFiles(kind));
     }
 
     /// A former version of a backup's password may be the only one that opens its repository.

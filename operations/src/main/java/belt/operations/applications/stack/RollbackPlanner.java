@@ -4,7 +4,6 @@ import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.core.ClaimLabel;
 import belt.model.FileKind;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
@@ -229,9 +228,7 @@ public final class RollbackPlanner {
         if (claimed.equals(Set.copyOf(then.listed()))) {
             return earlier;
         }
-        return claimed.isEmpty()
-                ? earlier.withoutLabel(ClaimLabel.NAME)
-                : earlier.withLabel(ClaimLabel.NAME, String.join(",", claimed));
+        return earlier.withClaims(earlier.claims().withVolumes(claimed));
     }
 
     private void check(ServiceSpec spec) {

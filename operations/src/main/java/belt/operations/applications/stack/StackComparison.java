@@ -8,7 +8,6 @@ import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
-import belt.model.schedule.Schedule;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -161,6 +160,6 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
             return before.isJob() != spec.job(); // in a Compose project, depends_on decides it
         }
         return !before.isJob()
-                && (spec.labels().containsKey(Schedule.CRON) || wanted.isAwaitedJob(before.name()));
+                && (spec.settings().schedule().isGiven() || wanted.isAwaitedJob(before.name()));
     }
 }

@@ -7,7 +7,6 @@ import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
-import belt.model.route.Route;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -130,7 +129,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
 
     /// @throws BeltException.InvalidInput if a manager is too old for one of the services
     public void requireCapableManagers(ClusterClient manager) {
-        if (services().anyMatch(spec -> Route.anyIn(spec.labels()))) {
+        if (services().anyMatch(spec -> spec.hasRoutes())) {
             StackRoutes.requireManagers(manager.nodes().list());
         }
     }

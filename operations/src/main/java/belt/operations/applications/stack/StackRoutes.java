@@ -11,7 +11,6 @@ import belt.model.FileSpec;
 import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
-import belt.model.route.RouteLabels;
 import belt.pki.ServerCertificate;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Checks the routes of a stack's services against each other and the other services, before anything changes.
 final class StackRoutes {
@@ -48,7 +46,7 @@ final class StackRoutes {
                     }
                     problem =
                             problem.or(() ->
-                                    Route.find(spec.labels()).stream()
+                                    spec.routes().stream()
                                             .flatMap(route ->
                                                     findBadCertificate(wanted, route).stream())
                                             .findFirst());
@@ -126,7 +124,7 @@ final class StackRoutes {
 
     /// The host names and paths that a spec takes.
     static List<String> places(ServiceSpec spec) {
-        return Route.find(spec.labels()).stream().map(Route::place).toList();
+        return spec.routes().stream().map(Route::place).toList();
     }
 
     /// The ports that the proxy publishes for a spec's routes.
@@ -136,26 +134,5 @@ final class StackRoutes {
                 : ProxyLabels.PORTS.stream()
                         .map(port -> new PublishedPort(port, port, "tcp", false))
                         .toList();
-    }
-
-    /// The names of the secrets or configs that a spec's routes need.
-    static Stream<String> files(ServiceSpec spec, FileKind kind) {
-        return spec.labels().entrySet().stream()
-                .filter(label -> names(label.getKey(), kind))
-                .map(Map.Entry::getValue);
-    }
-
-    /// The spec with another version of a secret or config in its routes.
-    static ServiceSpec renamed(ServiceSpec spec, FileKind kind, String name, String version) {
-        var labels = new HashMap<>(spec.labels());
-        labels.replaceAll(
-                (label, value) -> names(label, kind) && value.equals(name) ? version : value);
-        return spec.withLabels(labels);
-    }
-
-    private static boolean names(String label, FileKind kind) {
-        return kind == FileKind.SECRET
-                ? RouteLabels.namesSecret(label)
-                : RouteLabels.namesConfig(label);
     }
 }

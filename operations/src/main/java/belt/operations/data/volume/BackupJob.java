@@ -18,7 +18,6 @@ import java.util.Set;
 /// The scheduled job that backs a volume up. As a service it has a schedule, secrets, a log and a place on the volume's node, where beltd does
 /// the work.
 public record BackupJob(ServiceSummary service, BackupSettings settings) {
-    public static final String LABEL = BackupSettings.LABEL;
 
     public static Optional<BackupJob> find(List<ServiceSummary> services, String volume) {
         return list(services).stream().filter(job -> job.volume().equals(volume)).findFirst();
@@ -27,7 +26,9 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
     public static List<BackupJob> list(List<ServiceSummary> services) {
         return services.stream()
                 .flatMap(service ->
-                        BackupSettings.find(service.labels(), service.spec().command())
+                        service
+                                .spec()
+                                .backup()
                                 .map(settings -> new BackupJob(service, settings))
                                 .stream())
                 .toList();

@@ -54,7 +54,7 @@ public record ClaimedVolume(
     /// The volumes that a service's task in a slot mounts or claims.
     static List<String> usedBy(ServiceSummary service, long slot) {
         return Stream.concat(
-                        ClaimLabel.written(service.labels()).stream(),
+                        service.spec().claims().volumes().stream(),
                         service.spec().container().mounts().stream()
                                 .filter(mount -> mount.type().equals("volume"))
                                 .map(Mount::source))

@@ -171,7 +171,7 @@ public final class Explainer {
     private Optional<ServiceSummary> findRouted(String host) {
         return services.stream()
                 .flatMap(service ->
-                        Route.find(service.labels()).stream()
+                        service.spec().routes().stream()
                                 .filter(route -> route.matchesHost(host))
                                 .map(route -> Map.entry(route, service)))
                 .min(

@@ -129,7 +129,7 @@ public final class OverviewApi {
                 services,
                 view.services().stream()
                         .flatMap(service ->
-                                Route.find(service.spec().labels()).stream()
+                                service.spec().routes().stream()
                                         .map(route -> new RouteRow(route, service.spec().name())))
                         .sorted(Comparator.comparing(row -> row.route().place()))
                         .toList(),

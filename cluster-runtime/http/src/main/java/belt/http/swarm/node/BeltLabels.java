@@ -6,6 +6,7 @@ import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
+import belt.model.setting.ServiceSettings;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,9 +47,9 @@ public final class BeltLabels {
             }
         });
         // A file that lists some claims as a label does not list those that belt added.
-        var claims = new LinkedHashSet<>(ClaimLabel.written(stored));
-        if (!ClaimLabel.written(merged).containsAll(claims)) {
-            claims.addAll(ClaimLabel.written(sent));
+        var claims = new LinkedHashSet<>(new ServiceSettings(stored).claims().volumes());
+        if (!new ServiceSettings(merged).claims().volumes().containsAll(claims)) {
+            claims.addAll(new ServiceSettings(sent).claims().volumes());
             merged.put(ClaimLabel.NAME, String.join(",", claims));
         }
         return merged;

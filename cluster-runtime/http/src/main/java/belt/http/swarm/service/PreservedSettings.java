@@ -11,6 +11,7 @@ import belt.model.Privileges;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.schedule.Schedule;
+import belt.model.setting.ServiceSettings;
 import belt.spec.json.Fields;
 import java.util.HashMap;
 import java.util.List;
@@ -128,7 +129,8 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
         unknown.keySet().retainAll(Set.of(ClaimLabel.DEFAULT, ClaimLabel.OVERLAP));
         List<String> defaults = List.of(stored.getOrDefault(ClaimLabel.DEFAULT, "").split(",", -1));
         List<String> claims =
-                ClaimLabel.written(stored).stream().filter(defaults::contains).toList();
+                new ServiceSettings(stored)
+                        .claims().volumes().stream().filter(defaults::contains).toList();
         if (!claims.isEmpty()) {
             unknown.put(ClaimLabel.NAME, String.join(",", claims));
         }

@@ -19,7 +19,6 @@ import belt.model.ResourceAccess.Level;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
-import belt.model.backup.BackupSettings;
 import belt.model.image.LoginMatch;
 import belt.model.scale.Autoscale;
 import belt.spec.ApiError;
@@ -298,7 +297,7 @@ public final class ServicesApi {
                 spec.schedule().isEmpty()
                         || spec.task().forceUpdate() > service.spec().task().forceUpdate();
         if (startsRun
-                && spec.labels().containsKey(BackupSettings.LABEL)
+                && spec.settings().backupVolume().isPresent()
                 && cluster.store().read(View::restore).filter(ClusterRestore::trial).isPresent()) {
             throw new ApiError(
                     409,

@@ -6,7 +6,6 @@ import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
 import belt.model.Service;
 import belt.model.StoredFile;
-import belt.model.backup.BackupSettings;
 import belt.store.View;
 import java.util.List;
 
@@ -75,7 +74,7 @@ final class StackBackupJobs {
     }
 
     private static boolean isBackup(Service service) {
-        return service.spec().labels().containsKey(BackupSettings.LABEL);
+        return service.spec().settings().backupVolume().isPresent();
     }
 
     private static List<Service> siblings(View view, Service service) {

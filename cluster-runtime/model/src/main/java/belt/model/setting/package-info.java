@@ -1,0 +1,5 @@
+/// The settings of a service that Docker's API lacks, and their conversion from and to labels.
+@NullMarked
+package belt.model.setting;
+
+import org.jspecify.annotations.NullMarked;
