@@ -57,6 +57,8 @@ public enum Dialect {
         INTERNAL_NETWORKS_CLOSE_PORTS(COMPOSE),
         /// Adding a host address to a public port restricts the port.
         HOST_ADDRESS_CLOSES_PORT(COMPOSE),
+        /// Logins for private images are sent without `--with-registry-auth`.
+        AUTOMATIC_LOGINS(COMPOSE),
         /// A stored login is sent only to its own registry.
         LOGIN_PER_REGISTRY(COMPOSE),
         /// Settings that assume a single host cause a warning.

@@ -3,6 +3,8 @@ package belt.operations.applications;
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.operations.access.AccessWiring;
+import belt.operations.applications.deploy.Deployer;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.monitor.MonitorRules;
@@ -10,8 +12,8 @@ import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
+import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.Images;
-import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
@@ -46,34 +48,33 @@ public final class ApplicationsWiring {
                 access.apis(), imageDelivery(), context.out(), context.interrupts(), logins);
     }
 
-    /// @param logins registry credentials, by image
-    public StackPlanner stackPlanner(Map<String, Secret> logins, Images.LoginScope scope) {
-        return new StackPlanner(context.out(), images(logins, scope));
+    public Deployer deployer(ImageLogins logins) {
+        return new Deployer(
+                access.apis(),
+                context.out(),
+                context.access(),
+                imageBuilds(logins.sendable()),
+                () -> stackRun(logins));
     }
 
-    /// @param logins registry credentials, by image
-    public StackRun stackRun(Map<String, Secret> logins) {
-        return stackRun(logins, Images.LoginScope.ALL);
+    /// For images that need no credentials.
+    public Deployer deployer() {
+        return deployer(ImageLogins.NONE);
     }
 
-    public StackRun stackRun(Map<String, Secret> logins, Images.LoginScope scope) {
+    public DeploymentWait deploymentWait() {
+        return new DeploymentWait(access.apis(), convergence(), this::project, context.out());
+    }
+
+    private StackRun stackRun(ImageLogins logins) {
         return new StackRun(
                 access.apis(),
                 context.out(),
                 context.interrupts(),
                 convergence(),
-                images(logins, scope),
+                new Images(context.out(), logins, context.environment().clock()),
                 imageDelivery(),
-                imageBuilds(scope == Images.LoginScope.STORED ? Map.of() : logins));
-    }
-
-    private Images images(Map<String, Secret> logins, Images.LoginScope scope) {
-        return new Images(context.out(), logins, scope, context.environment().clock());
-    }
-
-    /// For images that need no credentials.
-    public StackRun stackRun() {
-        return stackRun(Map.of());
+                imageBuilds(logins.sendable()));
     }
 
     public MonitorStack monitor(ClusterClient manager) {

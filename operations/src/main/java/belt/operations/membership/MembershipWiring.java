@@ -376,7 +376,7 @@ public final class MembershipWiring {
         return new MonitorRotation(
                 context.cluster(),
                 applications.monitor(access.apis().manager().client()),
-                applications.stackRun(),
+                applications.deployer(),
                 applications.convergence(),
                 context.out());
     }
@@ -389,7 +389,7 @@ public final class MembershipWiring {
                 manager,
                 access.operators(),
                 applications.monitor(manager),
-                applications.stackRun(),
+                applications.deployer(),
                 context.environment().clock(),
                 context.out());
     }

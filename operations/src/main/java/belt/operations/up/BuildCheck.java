@@ -12,16 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Finds builds that cannot run, before anything is built or bought.
-public record BuildCheck(ImageBuilds builds, MachineCreator creator, Reporter out) {
+/// Finds builds that cannot run on the planned machines, before anything is bought.
+public record BuildCheck(MachineCreator creator, Reporter out) {
     /// The images whose packages have Docker Engine 20.10.
     private static final Pattern WITHOUT_BUILDKIT = Pattern.compile("debian-1[12](-.*)?");
 
     public void check(Comparison plan) throws InterruptedException {
         List<ServiceBuild> wanted =
                 plan.stacks().stream().flatMap(stack -> stack.builds().stream()).toList();
-        if (plan.steps().stream().noneMatch(BuildCheck::changesBuilders)) {
-            builds.check(wanted);
+        if (!plan.nodes().change()) {
             return;
         }
         List<BuildSource> sources =
@@ -37,14 +36,6 @@ public record BuildCheck(ImageBuilds builds, MachineCreator creator, Reporter ou
         if (!reasons.isEmpty() && plan.currentState().machines().isEmpty()) {
             checkImages(plan.steps(), reasons);
         }
-    }
-
-    private static boolean changesBuilders(UpStep step) {
-        return step instanceof UpStep.Provisioning
-                || step instanceof UpStep.StartMachines
-                || step instanceof UpStep.UpdateNodes
-                || step instanceof UpStep.InitCluster
-                || step instanceof UpStep.Join;
     }
 
     /// Refuses a new cluster only if all its images are known to be too old. Each build checks the real nodes again.

@@ -1,18 +1,13 @@
 package belt.operations.up;
 
-import belt.model.ServiceSpec;
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /// Makes the complete plan of `belt up`: machines, services, firewalls, groups and stacks.
 public record ClusterComparer(
@@ -40,9 +35,7 @@ public record ClusterComparer(
         List<UpStep> steps = fileSteps.plan(file, current);
         boolean whole = !UpPlanner.isOutOfSight(file, current);
         List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
-        if (whole && !all.nodes().isEmpty()) {
-            checkWriters(all, steps, stacks);
-        }
+
         var every = new ArrayList<>(firewalls.around(steps, all));
         if (whole && !file.proxy().equals(proxySettings(all))) {
             every.add(new UpStep.ConfigureProxy(file.proxy()));
@@ -59,37 +52,6 @@ public record ClusterComparer(
                 waiting(compose.allServices(), all),
                 whole,
                 risks.of(current, steps, stacks));
-    }
-
-    private void checkWriters(CurrentState all, List<UpStep> steps, List<StackPlan> stacks)
-            throws InterruptedException {
-        var deployed = new ArrayList<ServiceSpec>();
-        var removed = new HashSet<String>();
-        for (UpStep step : steps) {
-            switch (step) {
-                case UpStep.CreateService(var service) -> deployed.add(service.wanted());
-                case UpStep.UpdateService(_, var service, _) ->
-                        deployed.add(
-                                ServiceMarks.merged(
-                                                Objects.requireNonNull(
-                                                                all.services().get(service.name()))
-                                                        .live(),
-                                                service)
-                                        .spec());
-                case UpStep.RemoveService(_, var name) -> removed.add(name);
-                default -> {}
-            }
-        }
-        for (StackPlan stack : stacks) {
-            stack.steps().forEach(step -> step.deployed().ifPresent(deployed::add));
-            removed.addAll(stack.removed());
-        }
-        List<ServiceSpec> defined =
-                compose.allServices().stream()
-                        .flatMap(name -> Stream.ofNullable(all.services().get(name)))
-                        .map(CurrentState.PresentService::live)
-                        .toList();
-        new ForeignWriters(apis.recentManager(), fileSteps.out()).check(deployed, defined, removed);
     }
 
     private ProxySettings proxySettings(CurrentState state) throws InterruptedException {

@@ -1,8 +1,13 @@
 package belt.operations.up;
 
+import belt.model.ServiceSpec;
+import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The differences between a cluster's file, with the compose files that it names, and the current state.
@@ -31,6 +36,50 @@ public record Comparison(
     /// Whether everything is as the files say, though it may not run yet.
     public boolean isEmpty() {
         return steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes);
+    }
+
+    /// What the steps do to the nodes before services are deployed.
+    Deployer.Nodes nodes() {
+        return new Deployer.Nodes(
+                whole && !currentState.nodes().isEmpty(),
+                steps.stream().anyMatch(Comparison::changesNodes),
+                steps.stream()
+                        .mapToLong(
+                                step -> step instanceof UpStep.Join join ? join.names().size() : 0)
+                        .sum());
+    }
+
+    private static boolean changesNodes(UpStep step) {
+        return step instanceof UpStep.Provisioning
+                || step instanceof UpStep.StartMachines
+                || step instanceof UpStep.UpdateNodes
+                || step instanceof UpStep.InitCluster
+                || step instanceof UpStep.Join;
+    }
+
+    /// The plans of the stacks and of the file's own services, in the order of execution.
+    List<StackPlan> servicePlans() {
+        var own = new ArrayList<StackStep>();
+        for (UpStep step : steps) {
+            switch (step) {
+                case UpStep.CreateService(var service) ->
+                        own.add(new StackStep.CreateService(service.wanted()));
+                case UpStep.UpdateService(var id, var service, _) -> {
+                    ServiceSpec live =
+                            Objects.requireNonNull(currentState.services().get(service.name()))
+                                    .live();
+                    own.add(
+                            new StackStep.UpdateService(
+                                    id, ServiceMarks.merged(live, service).spec(), List.of()));
+                }
+                case UpStep.RemoveService(var id, var name) ->
+                        own.add(new StackStep.RemoveService(id, name));
+                default -> {}
+            }
+        }
+        var plans = new ArrayList<>(stacks);
+        plans.add(stacksFirst ? plans.size() : 0, new StackPlan("", own));
+        return plans;
     }
 
     public List<PlannedChange> planned() {

@@ -3,21 +3,20 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
-import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ComposeReader;
-import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.deploy.Application;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.stack.BackupSpecs;
+import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -44,26 +43,16 @@ import java.util.stream.Stream;
 public final class ComposePart {
     private final ClusterFile file;
     private final Optional<StackSpec> spec;
-    private final StackPlanner planner;
-    private final Map<String, Secret> logins;
-    private final Images.LoginScope loginScope;
+    private final Optional<Application> application;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(
-            ClusterFile file,
-            Optional<StackSpec> spec,
-            StackPlanner planner,
-            Map<String, Secret> logins,
-            Images.LoginScope loginScope,
-            boolean unnamed) {
-        this.loginScope = loginScope;
-        this.unnamed = unnamed;
+    private ComposePart(ClusterFile file, Optional<Application> application, boolean unnamed) {
         this.file = file;
-        this.spec = spec;
-        this.planner = planner;
-        this.logins = Map.copyOf(logins);
+        this.application = application;
+        this.spec = application.map(Application::spec);
+        this.unnamed = unnamed;
     }
 
     /// Reads the files.
@@ -74,8 +63,8 @@ public final class ComposePart {
             Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
         Optional<ProjectReader> project =
-                findProject(environment, file).map(files -> new ProjectReader(files, environment));
-        Optional<StackSpec> spec =
+                findProject(environment, file).map(found -> new ProjectReader(found, environment));
+        Optional<Compose> files =
                 project.map(reader -> reader.read(List.of()))
                         .or(() ->
                                 file.compose().isEmpty()
@@ -84,25 +73,23 @@ public final class ComposePart {
                                                 ComposeReader.read(
                                                         file.compose(),
                                                         environment.directory(),
-                                                        environment)))
-                        .map(compose -> convert(environment, out, file, compose));
-        Map<String, Secret> logins = Map.of();
-        if (registryAuth && spec.isPresent()) {
-            logins = RegistryLogins.of(environment, spec.get());
-        } else if (project.isPresent()) {
-            logins = RegistryLogins.available(environment, spec.orElseThrow(), out::warnOnce);
-        } else if (spec.isPresent()) {
-            logins = RegistryLogins.available(environment, spec.get(), out::detail);
+                                                        environment)));
+        if (files.isEmpty()) {
+            return new ComposePart(file, Optional.empty(), false);
         }
-        Images.LoginScope unasked =
-                project.isPresent() ? Images.LoginScope.PRIVATE : Images.LoginScope.STORED;
-        Images.LoginScope scope = registryAuth ? Images.LoginScope.ALL : unasked;
+        Compose compose = files.get();
+        compose.notices().forEach(out::warn);
+        Application application =
+                Application.read(
+                        environment,
+                        out,
+                        compose.name().isEmpty() ? file.name() : compose.name(),
+                        compose,
+                        registryAuth);
+        refuseSharedPorts(file, application.spec());
         return new ComposePart(
                 file,
-                spec,
-                new StackPlanner(out, new Images(out, logins, scope, environment.clock())),
-                logins,
-                scope,
+                Optional.of(application),
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
@@ -114,32 +101,9 @@ public final class ComposePart {
                                 ComposeFiles.Request.in(environment.path(directory)), environment));
     }
 
-    /// The name of the Compose project; empty without the key `project`.
-    public Optional<String> findProjectName() {
-        return file.project().flatMap(_ -> spec).map(StackSpec::name);
-    }
-
-    private static StackSpec convert(
-            Environment environment, Reporter out, ClusterFile file, Compose compose) {
-        compose.notices().forEach(out::warn);
-        StackSpec spec =
-                ProjectConverter.convert(
-                        compose.name().isEmpty() ? file.name() : compose.name(),
-                        compose,
-                        environment);
-        StackChecks.validate(spec);
-        refuseSharedPorts(file, spec);
-        spec.source().notices().forEach(out::warn);
-        return spec;
-    }
-
     /// The credentials with which nodes pull the stack's images.
-    Map<String, Secret> logins() {
-        return logins;
-    }
-
-    Images.LoginScope loginScope() {
-        return loginScope;
+    ImageLogins logins() {
+        return application.map(Application::logins).orElse(ImageLogins.NONE);
     }
 
     /// For a cluster that does not exist yet, and so has no images.
@@ -209,6 +173,14 @@ public final class ComposePart {
                 .anyMatch(HelloSource::makes);
     }
 
+    /// The specs of all services: the file's own and the stack's.
+    List<ServiceSpec> definedServices() {
+        return Stream.concat(
+                        file.services().stream().map(ClusterFile.Service::wanted),
+                        spec.stream().flatMap(stack -> stack.services().values().stream()))
+                .toList();
+    }
+
     /// Names of all services: the file's own and the stack's.
     public List<String> allServices() {
         return Stream.concat(
@@ -225,9 +197,7 @@ public final class ComposePart {
     /// The TCP ports at which each service shall answer on every node. Jobs are left out.
     public Map<String, List<Integer>> published() {
         var published = new LinkedHashMap<String, List<Integer>>();
-        Stream.concat(
-                        file.services().stream().map(ClusterFile.Service::wanted),
-                        spec.stream().flatMap(stack -> stack.services().values().stream()))
+        definedServices().stream()
                 .filter(service -> !service.job())
                 .forEach(service ->
                         published.put(
@@ -277,7 +247,7 @@ public final class ComposePart {
 
     /// The steps in a cluster that does not exist yet.
     public List<StackPlan> planNew() {
-        return spec.stream().map(stack -> planner.planNew(stack, FileClaims.nodes(file))).toList();
+        return application.stream().map(each -> each.planNew(FileClaims.nodes(file))).toList();
     }
 
     /// What differs between the files and the cluster. Changes nothing.
@@ -316,7 +286,7 @@ public final class ComposePart {
                             service ->
                                     removed.contains(service.name())
                                             || service.labels().containsKey(SpecHash.LABEL));
-            plans.add(planner.plan(manager, spec.get(), live, options));
+            plans.add(application.orElseThrow().plan(manager, live, options, Set.of()).whole());
         }
         return plans;
     }

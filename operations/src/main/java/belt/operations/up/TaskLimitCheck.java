@@ -1,40 +1,24 @@
 package belt.operations.up;
 
 import belt.core.BeltException;
-import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
-import belt.operations.access.api.Apis;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.MachineProvider;
 import java.util.Map;
-import java.util.Objects;
 
-/// Rejects a plan of `belt up` that exceeds the task limit, before any machine is created.
-public record TaskLimitCheck(Apis apis, ClusterProviders providers, Reporter out) {
+/// Rejects the plan for a new cluster if it exceeds the task limit, before any machine is created.
+public record TaskLimitCheck(ClusterProviders providers, Reporter out) {
     // beltd's launcher uses a quarter of the machine's memory, within these bounds.
     private static final long MIN_HEAP_BYTES = 64L << 20;
     private static final long MAX_HEAP_BYTES = 2048L << 20;
 
     public void check(ClusterFile file, Comparison plan) throws InterruptedException {
-        if (!plan.whole() || plan.isEmpty()) {
+        if (!plan.whole() || plan.isEmpty() || plan.nodes().exist()) {
             return;
         }
-        long joining =
-                plan.steps().stream()
-                        .mapToLong(
-                                step -> step instanceof UpStep.Join join ? join.names().size() : 0)
-                        .sum();
-        if (!plan.currentState().nodes().isEmpty()) {
-            apis.manager()
-                    .client()
-                    .services()
-                    .findTaskBudget()
-                    .ifPresent(budget -> reserve(budget.withAddedNodes(joining), plan));
-            return;
-        }
+
         if (!plan.currentState().machines().isEmpty()) {
             return; // Existing machines may have a custom heap size.
         }
@@ -51,27 +35,7 @@ public record TaskLimitCheck(Apis apis, ClusterProviders providers, Reporter out
     }
 
     private static void reserve(TaskBudget budget, Comparison plan) {
-        if (plan.stacksFirst()) {
-            plan.stacks().forEach(stack -> stack.reserveTasks(budget));
-        }
-        for (UpStep step : plan.steps()) {
-            switch (step) {
-                case UpStep.CreateService(var service) ->
-                        TaskLimit.reserve(budget, service.wanted());
-                case UpStep.UpdateService(_, var service, _) -> {
-                    ServiceSpec live =
-                            Objects.requireNonNull(
-                                            plan.currentState().services().get(service.name()))
-                                    .live();
-                    TaskLimit.reserve(budget, ServiceMarks.merged(live, service).spec());
-                }
-                case UpStep.RemoveService(_, var name) -> budget.remove(name);
-                default -> {}
-            }
-        }
-        if (!plan.stacksFirst()) {
-            plan.stacks().forEach(stack -> stack.reserveTasks(budget));
-        }
+        plan.servicePlans().forEach(stack -> stack.reserveTasks(budget));
     }
 
     /// Assumes the maximum if the size of a manager is unknown.

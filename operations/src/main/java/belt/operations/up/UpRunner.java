@@ -2,10 +2,10 @@ package belt.operations.up;
 
 import belt.core.StopRequest;
 import belt.operations.Progress;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackRun;
 import belt.operations.membership.tracking.OperationRecorder;
 import java.util.List;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param display opens a progress display
 public record UpRunner(
         Function<Progress, UpTarget> targets,
-        StackRun stacks,
+        Deployment deployment,
         ClaimReassigner claims,
         OperationRecorder recorder,
         StopRequest stop,
@@ -55,7 +55,7 @@ public record UpRunner(
     private void deployStacks(Comparison plan, List<Relocation.Reassignment> reassignments)
             throws InterruptedException {
         for (StackPlan stack : plan.stacks()) {
-            stack.reassigning(reassignments).execute(stacks);
+            deployment.execute(stack, reassignments);
         }
     }
 

@@ -336,7 +336,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            plan().execute(target.stacks());
+            target.stacks().deploy(plan());
         }
     }
 

@@ -1,6 +1,6 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.deploy.Deployer;
 
 /// The parts of a cluster that {@link UpStep}s change.
 public record UpTarget(
@@ -10,7 +10,7 @@ public record UpTarget(
         Teardown removal,
         MemberChanges members,
         ClusterChanges services,
-        StackRun stacks,
+        Deployer stacks,
         FileRules firewalls,
         GroupSetup groups,
         AlertsPart alerts) {}

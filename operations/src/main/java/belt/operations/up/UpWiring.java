@@ -4,6 +4,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
@@ -51,11 +52,14 @@ public final class UpWiring {
         return new CostEstimate(machines.creator(progress), context.environment(), context.out());
     }
 
-    public BuildCheck buildCheck(ComposePart compose) {
-        return new BuildCheck(
-                applications.imageBuilds(compose.logins()),
-                machines.creator(Progress.NONE),
-                context.out());
+    /// The checked deployment of a plan's services.
+    public Deployment deployment(ClusterFile file, ComposePart compose, Comparison plan)
+            throws InterruptedException {
+        new BuildCheck(machines.creator(Progress.NONE), context.out()).check(plan);
+        new TaskLimitCheck(workspace.providers(), context.out()).check(file, plan);
+        return applications
+                .deployer(compose.logins())
+                .check(plan.servicePlans(), compose.definedServices(), plan.nodes());
     }
 
     public Teardown teardown(Progress progress) {
@@ -71,12 +75,13 @@ public final class UpWiring {
     public UpRunner runner(
             ClusterFile file,
             ComposePart compose,
+            Deployment deployment,
             Quote quote,
             OperationRecorder recorder,
             Supplier<Progress> display) {
         return new UpRunner(
                 progress -> target(file, compose, quote, recorder.command(), progress),
-                applications.stackRun(compose.logins(), compose.loginScope()),
+                deployment,
                 applications.claimReassigner(),
                 recorder,
                 context.interrupts(),
@@ -125,7 +130,7 @@ public final class UpWiring {
                         membership.evacuation(),
                         progress),
                 new ClusterChanges(apis),
-                applications.stackRun(),
+                applications.deployer(),
                 fileRules(file, compose),
                 new GroupSetup(
                         inventory,
@@ -145,10 +150,6 @@ public final class UpWiring {
                         context.workspace().planned(file.name()),
                         new ClusterConfig(file.machines().getFirst().provider(), Map.of()));
         return new NamesakeCheck(planned.providers(), context.access(), context.out());
-    }
-
-    public TaskLimitCheck taskLimitCheck() {
-        return new TaskLimitCheck(access.apis(), workspace.providers(), context.out());
     }
 
     public ClusterComparer comparer(ClusterFile file, ComposePart compose) {

@@ -110,7 +110,7 @@ final class ComposeDown implements Command {
                     }
                 })
                 .run(() -> {
-                    removal.plan().execute(new ApplicationsWiring(call.invocation()).stackRun());
+                    new ApplicationsWiring(call.invocation()).deployer().deploy(removal.plan());
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.DeployRun;
 import belt.cli.command.swarm.TaskConsole;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
@@ -75,9 +76,9 @@ final class ComposeRun implements Command {
                     .withDetail(
                             "define the mount or port in an override file, and add the file with -f");
         }
-        DeployOptions.Deployment deployment =
+        DeployOptions.Planned planned =
                 deploy.plan(call, project, List.of(call.argument(0)), false, Map.of());
-        String service = ServiceName.of(deployment.project().spec().name(), call.argument(0));
+        String service = ServiceName.of(planned.project().spec().name(), call.argument(0));
         boolean attached = !call.has(process.detach);
         String name =
                 service.substring(0, Math.min(service.length(), MAX_PREFIX))
@@ -89,8 +90,8 @@ final class ComposeRun implements Command {
                         container -> override(call, container),
                         attached,
                         call.has(servicePorts));
-        StackPlan plan = deployment.project().oneOff(service, oneOff, !call.has(deploy.noDeps));
-        List<String> affected = OneOff.servicesWithOtherFiles(plan, deployment.project().live());
+        StackPlan plan = planned.project().oneOff(service, oneOff, !call.has(deploy.noDeps));
+        List<String> affected = OneOff.servicesWithOtherFiles(plan, planned.project().live());
         if (!affected.isEmpty()) {
             call.out()
                     .warn(
@@ -99,8 +100,8 @@ final class ComposeRun implements Command {
                                     + "; belt compose restart restores the deployed files");
         }
         warnAboutOutput(call, plan, name);
-        return deployment.execute(
-                call, plan, () -> attached ? attach(call, name) : detach(call, name));
+        return DeployRun.of(call, planned.application(), plan)
+                .run(() -> attached ? attach(call, name) : detach(call, name));
     }
 
     private static void warnAboutOutput(Call call, StackPlan plan, String job) {

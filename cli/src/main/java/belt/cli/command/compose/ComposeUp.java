@@ -7,13 +7,12 @@ import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.LogPrinter;
-import belt.cli.command.service.RouteReport;
-import belt.cli.command.stack.StackDeploy;
+import belt.cli.command.stack.DeployRun;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
 import belt.core.BeltException;
-import belt.operations.applications.bind.BindConflicts;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
@@ -60,37 +59,28 @@ final class ComposeUp implements Command {
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
         KeyExposureGuard.offerFix(call);
-        DeployOptions.Deployment deployment =
+        DeployOptions.Planned planned =
                 deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));
-        StackSpec spec = deployment.project().spec();
+        StackSpec spec = planned.project().spec();
         Set<String> named =
                 call.arguments().isEmpty()
                         ? spec.services().keySet()
                         : ProjectOptions.scoped(spec.name(), call.arguments());
         Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
-        StackPlan plan = deployment.project().select(services);
+        StackPlan plan = planned.project().select(services);
         Instant start = call.io().clock().instant();
-        return deployment.execute(
-                call,
-                plan,
-                () -> {
-                    DeployedProject deployed = project.deployed(call);
-                    deployed.awaitUp(services, StackPlan.deployed(plan.steps()));
-                    if (!spec.source().binds().isEmpty()) {
-                        BindConflicts.report(call.apis().recentManager(), services, call.out());
-                    }
-                    if (call.has(wait)) {
-                        deployed.awaitHealthy(services);
-                    }
-                    StackDeploy.printResult(call, plan);
-                    RouteReport.show(call, call.apis(), services);
-                    if (call.has(detach) || call.has(wait) || call.out().structured()) {
-                        call.out().next("belt compose ps");
-                    } else {
-                        follow(call, deployed, named, start);
-                    }
-                    return Exit.DONE;
-                });
+        DeployRun deployment = DeployRun.of(call, planned.application(), plan);
+        return deployment.run(() -> {
+            deployment.finish(
+                    services,
+                    call.has(wait) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
+            if (call.has(detach) || call.has(wait) || call.out().structured()) {
+                call.out().next("belt compose ps");
+            } else {
+                follow(call, project.deployed(call), named, start);
+            }
+            return Exit.DONE;
+        });
     }
 
     private Map<String, Long> replicas(Call call) {

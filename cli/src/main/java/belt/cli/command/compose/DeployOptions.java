@@ -1,26 +1,22 @@
 package belt.cli.command.compose;
 
 import belt.cli.command.Call;
-import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
-import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.core.Secret;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
-import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PullPolicy;
-import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Risks;
 import java.util.HashMap;
@@ -52,29 +48,7 @@ final class DeployOptions {
             Opt.flag("--with-registry-auth")
                     .help("send your registry credentials even for public images");
 
-    /// A planned project, with the credentials for its images.
-    record Deployment(ProjectPlan project, Map<String, Secret> logins, Images.LoginScope scope) {
-        int execute(Call call, StackPlan plan, Execution.Work afterwards)
-                throws InterruptedException {
-            ClusterClient manager = call.apis().recentManager();
-            var applications = new ApplicationsWiring(call.invocation());
-            plan.requireCapableManagers(manager);
-            plan.requireWithinTaskLimit(manager);
-            plan.checkWriters(manager, call.out(), project.spec().services().values());
-            applications.imageBuilds(logins).check(plan.builds());
-            var guard = new RelocationGuard(call, plan.relocation(manager));
-            return Execution.of(call, plan.planned())
-                    .namingCluster()
-                    .binding(plan.inputs())
-                    .showing(call.out()::announce)
-                    .guarded(guard, RelocationGuard::confirmUpdate)
-                    .exit(() -> {
-                        plan.reassigning(guard.relocation().reassignments())
-                                .execute(applications.stackRun(logins, scope));
-                        return afterwards.run();
-                    });
-        }
-    }
+    record Planned(Application application, ProjectPlan project) {}
 
     Spec addTo(Spec spec) {
         return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
@@ -83,7 +57,7 @@ final class DeployOptions {
     /// @param targets the services on the command line
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
     /// @param replicas overrides the files, by service
-    Deployment plan(
+    Planned plan(
             Call call,
             ProjectOptions project,
             List<String> targets,
@@ -91,7 +65,7 @@ final class DeployOptions {
             Map<String, Long> replicas)
             throws InterruptedException {
         Compose compose;
-        StackSpec spec;
+        Application application;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call)) {
             compose = project.read(call, targets);
@@ -103,37 +77,35 @@ final class DeployOptions {
                                 "no service is selected: all have profiles that are not enabled")
                         .withRemedy("belt compose up --profile NAME");
             }
-            spec = ProjectConverter.convert(compose.name(), compose, call.io().environment());
-            spec.source().notices().forEach(call.out()::warn);
+            application =
+                    Application.read(
+                            call.io().environment(),
+                            call.out(),
+                            compose.name(),
+                            compose,
+                            call.has(registryAuth));
             manager = connection.await();
         }
+        StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);
         if (project.isNamedAfterDirectory(call)) {
             FormerStack.requireNone(spec, live);
         }
-        Map<String, Secret> logins =
-                call.has(registryAuth)
-                        ? RegistryLogins.of(call.io().environment(), spec)
-                        : RegistryLogins.available(
-                                call.io().environment(), spec, call.out()::warnOnce);
-        Images.LoginScope scope =
-                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.PRIVATE;
         var options =
-                new ProjectPlan.Options(
-                        recreate
-                                ? ProjectOptions.scoped(
-                                        spec.name(),
-                                        targets.isEmpty() ? compose.services() : targets)
-                                : Set.of(),
-                        ProjectOptions.scoped(spec.name(), compose.inactiveServices()),
-                        call.has(removeOrphans));
+                new StackPlanner.Options(
+                        call.has(removeOrphans)
+                                ? StackPlan.Leftovers.PRUNE
+                                : StackPlan.Leftovers.KEEP,
+                        Images.Resolve.CHANGED);
+        Set<String> recreated =
+                recreate
+                        ? ProjectOptions.scoped(
+                                spec.name(), targets.isEmpty() ? compose.services() : targets)
+                        : Set.of();
         ProjectPlan plan =
-                ProjectPlan.of(
-                        manager,
-                        new ApplicationsWiring(call.invocation()).stackPlanner(logins, scope),
-                        spec.withPulls(pulls(call, spec, targets)),
-                        live,
-                        options);
+                application
+                        .withPulls(pulls(call, spec, targets))
+                        .plan(manager, live, options, recreated);
         if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
             call.out()
                     .warn(
@@ -144,7 +116,7 @@ final class DeployOptions {
                                                     .toList())
                                     + "; --remove-orphans removes them");
         }
-        return new Deployment(plan, logins, scope);
+        return new Planned(application, plan);
     }
 
     /// The policies of the selected services. The registries of the others must not fail the command.

@@ -5,6 +5,7 @@ import belt.cli.command.Execution;
 import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.monitor.PushAddress;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.MachinesWiring;
@@ -24,6 +25,8 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
     ///
     /// @param then follows the change
     int run(Call call, Apis apis, Execution.Step then) throws InterruptedException {
+        Deployment deployment =
+                new ApplicationsWiring(call.invocation()).deployer().check(plan, List.of());
         var changes = new ArrayList<>(plan.planned());
         push.ifPresent(url -> changes.add(MonitorPush.planned(call, Action.UPDATE, url)));
         rules.stream()
@@ -40,7 +43,7 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                     for (RuleChange change : rules) {
                         kept.apply(change);
                     }
-                    plan.execute(new ApplicationsWiring(call.invocation()).stackRun());
+                    deployment.execute(plan, List.of());
                     if (push.isPresent()) {
                         ClusterClient manager = apis.manager().client();
                         new PushAddress(manager).set(manager, push.get());

@@ -4,12 +4,13 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.service.ConvergenceDisplay;
+import belt.cli.command.stack.DeployRun;
 import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
@@ -79,12 +80,13 @@ final class MonitorUp implements Command {
                             } else {
                                 monitor.certificate().revokeAll();
                             }
-                            if (!call.has(detach)) {
-                                new ConvergenceDisplay(call, apis)
-                                        .await(
-                                                List.copyOf(wanted.services().keySet()),
-                                                !plan.changes());
-                            }
+                            DeployRun.await(
+                                    call,
+                                    plan,
+                                    wanted.services().keySet(),
+                                    call.has(detach)
+                                            ? DeploymentWait.Until.ACCEPTED
+                                            : DeploymentWait.Until.CONVERGED);
                             String url = "http://" + Apis.address(node) + ":" + call.get(port);
                             String password =
                                     clusterContext

@@ -6,11 +6,13 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.DeployRun;
 import belt.core.BeltException;
 import belt.core.FileFailure;
-import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Deployment;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.object.ClusterObjects;
 import belt.operations.applications.object.ObjectFile;
 import belt.operations.applications.object.ObjectPlan;
@@ -44,26 +46,23 @@ final class Put implements Command {
         ClusterObjects objects = read(call, call.argument(0));
         Apis apis = call.apis();
         ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
+        Deployment deployment =
+                new ApplicationsWiring(call.invocation()).deployer().check(plan.stack(), List.of());
         var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
         return Execution.of(call, plan.planned())
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::plan)
                 .guarded(guard::confirm)
                 .run(() -> {
-                    plan.run(new ApplicationsWiring(call.invocation()).stackRun(), apis);
+                    plan.run(deployment, apis);
                     guard.reassignClaims();
-                    if (!call.has(detach) && !objects.services().isEmpty()) {
-                        try (Progress progress = call.progress("put");
-                                var scope = call.interrupts().watching("belt service ls")) {
-                            scope.interruptible(true);
-                            new ApplicationsWiring(call.invocation())
-                                    .convergence()
-                                    .await(
-                                            List.copyOf(objects.services().keySet()),
-                                            progress,
-                                            false);
-                        }
-                    }
+                    DeployRun.await(
+                            call,
+                            plan.stack(),
+                            objects.services().keySet(),
+                            call.has(detach)
+                                    ? DeploymentWait.Until.ACCEPTED
+                                    : DeploymentWait.Until.CONVERGED);
                 });
     }
 

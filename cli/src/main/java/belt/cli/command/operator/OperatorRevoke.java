@@ -200,8 +200,9 @@ final class OperatorRevoke implements Command {
     private static void redeploy(Call call, MonitorStack monitor, MonitorStack.Location location)
             throws InterruptedException {
         try {
-            monitor.redeployment(location)
-                    .execute(new ApplicationsWiring(call.invocation()).stackRun());
+            new ApplicationsWiring(call.invocation())
+                    .deployer()
+                    .deploy(monitor.redeployment(location));
         } catch (BeltException e) {
             call.out()
                     .warn(

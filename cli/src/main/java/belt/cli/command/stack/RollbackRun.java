@@ -1,23 +1,17 @@
 package belt.cli.command.stack;
 
 import belt.cli.command.Call;
-import belt.cli.command.Execution;
+import belt.cli.command.Exit;
 import belt.cli.command.Opt;
-import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.service.ConvergenceDisplay;
 import belt.cli.output.Result;
-import belt.core.Secret;
-import belt.model.ServiceSpec;
-import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.bind.BindConflicts;
-import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
-import java.util.Map;
 
 /// Shows, confirms and executes the rollback of a stack, for every command that offers one.
 public final class RollbackRun {
@@ -39,35 +33,28 @@ public final class RollbackRun {
     public int run(Call call, RollbackPlanner.Rollback rollback) throws InterruptedException {
         StackPlan plan = call.has(detach) ? rollback.plan().detached() : rollback.plan();
         String stack = plan.stack();
-        Map<String, Secret> logins =
+        ImageLogins logins =
                 call.has(registryAuth)
-                        ? RegistryLogins.of(call.io().environment(), rollback.restored())
-                        : Map.of();
-        return Execution.of(call, plan.planned())
-                .namingCluster()
-                .binding(plan.inputs())
-                .showing(call.out()::announce)
-                .guarded(
-                        new RelocationGuard(call, rollback.relocation()),
-                        RelocationGuard::confirmUpdate)
-                .guarded(() -> confirmOpening(call, rollback.openedPorts()))
-                .asking("Roll back stack " + stack + "?")
-                .run(() -> {
-                    try (var _ = call.interrupts().during("belt stack rollback " + stack)) {
-                        plan.execute(new ApplicationsWiring(call.invocation()).stackRun(logins));
-                    }
-                    List<String> changed =
-                            plan.steps().stream()
-                                    .flatMap(step -> step.deployed().stream())
-                                    .map(ServiceSpec::name)
-                                    .toList();
-                    if (!call.has(detach) && !changed.isEmpty()) {
-                        new ConvergenceDisplay(call, call.apis()).await(changed);
-                        BindConflicts.report(call.apis().recentManager(), changed, call.out());
-                    }
-                    call.out().result(Result.of("stack", stack, "rolled back"), stack);
-                    call.out().next("belt stack services " + stack);
-                });
+                        ? ImageLogins.all(call.io().environment(), rollback.restored())
+                        : ImageLogins.NONE;
+        return new DeployRun(call, rollback.restored(), plan, logins)
+                .run(
+                        execution ->
+                                execution
+                                        .guarded(() -> confirmOpening(call, rollback.openedPorts()))
+                                        .asking("Roll back stack " + stack + "?"),
+                        () -> {
+                            DeployRun.await(
+                                    call,
+                                    plan,
+                                    StackPlan.deployed(plan.steps()),
+                                    call.has(detach)
+                                            ? DeploymentWait.Until.ACCEPTED
+                                            : DeploymentWait.Until.CONVERGED);
+                            call.out().result(Result.of("stack", stack, "rolled back"), stack);
+                            call.out().next("belt stack services " + stack);
+                            return Exit.DONE;
+                        });
     }
 
     private static void confirmOpening(Call call, List<String> ports) {

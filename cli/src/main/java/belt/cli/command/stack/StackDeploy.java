@@ -2,31 +2,21 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Execution;
+import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.Opt;
-import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.service.ConvergenceDisplay;
-import belt.cli.command.service.RouteReport;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.core.Secret;
-import belt.operations.access.api.Apis;
-import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.bind.BindConflicts;
-import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.deploy.Application;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
-import belt.operations.applications.stack.StackRun;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.RequestProblem;
-import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /// `belt stack deploy`.
 public final class StackDeploy implements Command {
@@ -76,82 +66,34 @@ public final class StackDeploy implements Command {
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
         KeyExposureGuard.warn(call);
-        StackSpec read =
-                ProjectConverter.convert(name, compose.read(call), call.io().environment());
-        read.source().notices().forEach(call.out()::warn);
-        Apis apis = call.apis();
-        ClusterClient manager = apis.manager().client();
-        Map<String, Secret> logins =
-                call.has(registryAuth)
-                        ? RegistryLogins.of(call.io().environment(), read)
-                        : RegistryLogins.available(
-                                call.io().environment(), read, call.out()::detail);
-        Images.LoginScope scope =
-                call.has(registryAuth) ? Images.LoginScope.ALL : Images.LoginScope.STORED;
-        var applications = new ApplicationsWiring(call.invocation());
+        Application application =
+                Application.read(
+                        call.io().environment(),
+                        call.out(),
+                        name,
+                        compose.read(call),
+                        call.has(registryAuth));
+        ClusterClient manager = call.apis().manager().client();
         var options =
                 new StackPlanner.Options(
                         call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP,
                         call.get(resolve));
         StackPlan whole =
-                applications
-                        .stackPlanner(logins, scope)
-                        .plan(manager, read, LiveStack.of(manager), options);
-        StackPlan plan = call.has(detach) ? whole.detached() : whole;
-        StackRun run = applications.stackRun(logins, scope);
-        if (call.has(backupsOnly)) {
-            return deployBackups(call, run, plan.backupsOnly().requireWithinTaskLimit(manager));
-        }
-        plan.requireCapableManagers(manager);
-        plan.requireWithinTaskLimit(manager);
-        plan.checkWriters(manager, call.out(), read.services().values());
-        applications.imageBuilds(logins).check(plan.builds());
-        var guard = new RelocationGuard(call, plan.relocation(manager));
-        return Execution.of(call, plan.planned())
-                .namingCluster()
-                .binding(plan.inputs())
-                .showing(call.out()::announce)
-                .guarded(guard, RelocationGuard::confirmUpdate)
-                .run(() -> {
-                    plan.reassigning(guard.relocation().reassignments()).execute(run);
-                    finish(call, apis, read, plan);
-                });
-    }
-
-    private static int deployBackups(Call call, StackRun run, StackPlan plan)
-            throws InterruptedException {
-        return Execution.of(call, plan.planned())
-                .namingCluster()
-                .binding(plan.inputs())
-                .showing(call.out()::announce)
-                .run(() -> {
-                    plan.execute(run);
-                    printResult(call, plan);
-                    call.out().next("belt volume restore VOLUME NODE");
-                });
-    }
-
-    public static void printResult(Call call, StackPlan plan) {
-        if (call.out().structured()) {
-            plan.planned().forEach(call.out()::plan);
-            call.out().expectResults();
-        } else if (!plan.changes()) {
-            call.out().line("nothing to do");
-        }
-    }
-
-    private void finish(Call call, Apis apis, StackSpec wanted, StackPlan plan)
-            throws InterruptedException {
-        if (!call.has(detach)) {
-            new ConvergenceDisplay(call, apis)
-                    .await(List.copyOf(wanted.services().keySet()), !plan.changes());
-        }
-        printResult(call, plan);
-        if (!call.has(detach)) {
-            BindConflicts.report(apis.recentManager(), wanted.services().keySet(), call.out());
-            RouteReport.show(call, apis, wanted.services().keySet());
-        }
-        call.out().next("belt stack services " + wanted.name());
+                application.plan(manager, LiveStack.of(manager), options, Set.of()).whole();
+        StackPlan plan = call.has(backupsOnly) ? whole.backupsOnly() : whole;
+        boolean detached = call.has(detach) || call.has(backupsOnly);
+        DeployRun deployment = DeployRun.of(call, application, detached ? plan.detached() : plan);
+        return deployment.run(() -> {
+            deployment.finish(
+                    application.spec().services().keySet(),
+                    detached ? DeploymentWait.Until.ACCEPTED : DeploymentWait.Until.CONVERGED);
+            call.out()
+                    .next(
+                            call.has(backupsOnly)
+                                    ? "belt volume restore VOLUME NODE"
+                                    : "belt stack services " + name);
+            return Exit.DONE;
+        });
     }
 
     /// @throws BeltException.InvalidInput if nothing in a cluster could be called so

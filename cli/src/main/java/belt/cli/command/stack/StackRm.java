@@ -46,7 +46,7 @@ final class StackRm implements Command {
                 .showing(call.out()::announce)
                 .run(() -> {
                     for (StackPlan plan : plans) {
-                        plan.execute(new ApplicationsWiring(call.invocation()).stackRun());
+                        new ApplicationsWiring(call.invocation()).deployer().deploy(plan);
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }

@@ -17,6 +17,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.ComposeFiles;
+import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.MachinesWiring;
@@ -163,16 +164,16 @@ final class Up implements Command {
         JoinCheck paths = new DiagnosisWiring(context).joinCheck(applied.joined());
         try (Progress progress = call.progress("up")) {
             new ApplicationsWiring(context)
-                    .convergence()
-                    .await(services, progress, !applied.changed());
+                    .deploymentWait()
+                    .await(
+                            applied.stacks(),
+                            services,
+                            DeploymentWait.Until.CONVERGED,
+                            applied.changed(),
+                            progress);
         }
         paths.report();
-        Optional<String> project = compose.findProjectName();
-        if (applied.changed() && project.isPresent()) {
-            new ApplicationsWiring(context)
-                    .project(project.get())
-                    .warnOfDifferences(compose.services());
-        }
+
         if (!applied.changed() && !call.out().structured()) {
             call.out().line("nothing to do");
         }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.operations.Progress;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
@@ -38,7 +39,8 @@ final class UpRounds {
             "no manager is responding: any remaining changes will be shown and applied after these machines recover";
 
     /// @param joined the names of new nodes
-    record Applied(ClusterFile file, boolean changed, List<String> joined) {}
+    record Applied(
+            ClusterFile file, List<StackPlan> stacks, boolean changed, List<String> joined) {}
 
     /// Executes a confirmed plan. Tests whose machines do not boot execute only a part of it.
     @FunctionalInterface
@@ -79,11 +81,10 @@ final class UpRounds {
         try {
             while (true) {
                 Comparison plan = compare();
-                new UpWiring(context).buildCheck(compose).check(plan);
-                new UpWiring(context).taskLimitCheck().check(file, plan);
+                Deployment deployment = new UpWiring(context).deployment(file, compose, plan);
                 // --plan needs no credentials, so it asks for no prices
                 Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
-                execution(plan, quote).run(() -> execute(plan, quote));
+                execution(plan, deployment, quote).run(() -> execute(plan, deployment, quote));
                 if (executed.isEmpty()) {
                     return Optional.empty();
                 }
@@ -106,14 +107,21 @@ final class UpRounds {
                 : comparer.compare(call.access().writes());
     }
 
-    private void execute(Comparison plan, Quote quote) throws InterruptedException {
+    private void execute(Comparison plan, Deployment deployment, Quote quote)
+            throws InterruptedException {
         fresh = false;
         var recorder =
                 new MembershipWiring(context)
                         .operationRecorder(call.again(), call.interrupts()::cancelled);
         executor.run(
                 new UpWiring(context)
-                        .runner(file, compose, quote, recorder, () -> call.progress("up")),
+                        .runner(
+                                file,
+                                compose,
+                                deployment,
+                                quote,
+                                recorder,
+                                () -> call.progress("up")),
                 plan);
         executed.add(plan);
     }
@@ -121,6 +129,7 @@ final class UpRounds {
     private Applied applied() {
         return new Applied(
                 file,
+                executed.stream().flatMap(plan -> plan.stacks().stream()).toList(),
                 !executed.stream().allMatch(Comparison::isEmpty),
                 executed.stream()
                         .flatMap(plan -> plan.steps().stream())
@@ -131,7 +140,7 @@ final class UpRounds {
                         .toList());
     }
 
-    private Execution execution(Comparison plan, Quote quote) {
+    private Execution execution(Comparison plan, Deployment deployment, Quote quote) {
         ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
         List<HostRequirements> missing =
                 plan.isEmpty() ? List.of() : missing(needs, compose, plan.steps());
@@ -186,6 +195,7 @@ final class UpRounds {
                         NodeBundles.requireAny(call.io().environment());
                     }
                 })
+                .checking(deployment::prepare)
                 .guarded(
                         new RelocationGuard(call, plan.risks().relocation()),
                         RelocationGuard::confirm)

@@ -9,7 +9,6 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeIndex;
-import belt.operations.applications.bind.BindConflicts;
 import belt.operations.up.ComposePart;
 import belt.operations.up.PublishedPorts;
 import belt.operations.up.UpWiring;
@@ -35,7 +34,7 @@ final class UpSummary {
             boolean changed)
             throws InterruptedException {
         ClusterClient manager = apis.manager().client();
-        BindConflicts.report(manager, compose.allServices(), call.out());
+
         PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
         List<Machine> machines = machines(file, clusterContext);
         if (call.out().structured()) {

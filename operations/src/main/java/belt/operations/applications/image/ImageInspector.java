@@ -26,7 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Reads the `VOLUME` instructions of images before any task uses them. Only an engine that has an image can tell, so one node pulls it.
+/// Verifies that images are available and reads their `VOLUME` instructions, before any task uses them.
+/// Only an engine that has an image can tell, so one node pulls it.
 public final class ImageInspector {
     private static final int MAX_PARALLEL = 4;
     private static final int MAX_PULLS = 2;
@@ -34,7 +35,9 @@ public final class ImageInspector {
 
     /// @param running the ids of the nodes that run the service now, and will probably need the image anyway
     /// @param pull false if a node must already have the image
-    public record Request(ServiceSpec spec, Secret login, Set<String> running, boolean pull) {}
+    /// @param volumes false to check only that the image is available
+    public record Request(
+            ServiceSpec spec, Secret login, Set<String> running, boolean pull, boolean volumes) {}
 
     private final Apis apis;
     private final Cancellation cancellation;
@@ -69,6 +72,9 @@ public final class ImageInspector {
                 case Outcome.Failed<List<String>>(_, BeltException problem) -> throw problem;
             }
         }
+        requests.stream()
+                .filter(each -> !each.volumes())
+                .forEach(each -> volumes.remove(each.spec().name()));
         return volumes;
     }
 
@@ -80,7 +86,7 @@ public final class ImageInspector {
         var attempts = new ArrayList<Attempt>();
         if (ClusterImage.find(image).isEmpty()) {
             List<Supplier<ClusterClient>> candidates = candidates(request, nodes);
-            if (!ImageName.pinned(image) || !request.pull()) {
+            if (!ImageName.pinned(image) || !request.pull() || !request.volumes()) {
                 // it may be in no registry
                 candidates.forEach(node -> attempts.add(new Attempt(node, false)));
             }
@@ -101,9 +107,13 @@ public final class ImageInspector {
                                         attempt.pull(),
                                         request.login(),
                                         _ -> cancellation.check()));
+            } catch (BeltException.MissingCredentials e) {
+                throw e;
             } catch (BeltException e) {
                 if (attempt.pull()) {
                     reasons.add(String.valueOf(e.getMessage()));
+                } else if (!request.volumes() && !(e instanceof BeltException.OperationFailed)) {
+                    return List.of(); // An unreachable or older node may have the image.
                 }
             }
         }
@@ -130,12 +140,13 @@ public final class ImageInspector {
                                                 ContainerFeatures.CURRENT.requiredBy(
                                                         spec.container())))
                 .sorted(
-                        Comparator.comparing((NodeSummary node) -> !suits(node, spec))
+                        Comparator.comparing(
+                                        (NodeSummary node) -> machines.findMachine(node).isEmpty())
+                                .thenComparing(node -> !suits(node, spec))
                                 .thenComparing(node -> !request.running().contains(node.id()))
                                 .thenComparing(node -> Sha256.ofText(spec.image() + node.id())))
-                .flatMap(node -> machines.findMachine(node).stream())
                 .limit(MAX_SEARCHED)
-                .<Supplier<ClusterClient>>map(machine -> () -> apis.of(machine))
+                .<Supplier<ClusterClient>>map(node -> () -> apis.ofNode(node, machines))
                 .toList();
     }
 

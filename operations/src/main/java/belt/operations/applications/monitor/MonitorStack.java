@@ -129,7 +129,7 @@ public final class MonitorStack {
                 .filter(file -> wanted.findFile(file.spec().kind(), file.name()).isEmpty())
                 .map(StackStep.RemoveFile::new)
                 .forEach(steps::add);
-        return new StackPlan(NAME, steps).requireWithinTaskLimit(manager);
+        return new StackPlan(NAME, steps);
     }
 
     public MonitorCertificate certificate() {

@@ -5,12 +5,12 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -34,9 +34,7 @@ public record ObjectPlan(
     public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
         objects.services().values().forEach(client.services()::requireSupport);
         var spec = StackSpec.ofObjects(objects.networks(), objects.services());
-        StackPlan stack =
-                StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP)
-                        .requireWithinTaskLimit(client);
+        StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, NodeSettings>();
         var changes = new ArrayList<PlannedChange>();
         objects.nodes()
@@ -80,8 +78,8 @@ public record ObjectPlan(
     }
 
     /// Does it.
-    public void run(StackRun run, Apis apis) throws InterruptedException {
-        stack.execute(run);
+    public void run(Deployment deployment, Apis apis) throws InterruptedException {
+        deployment.execute(stack, List.of());
         ClusterClient changes = apis.manager().client();
         nodes.forEach((name, wanted) -> changes.nodes().change(name, wanted::applyTo));
     }

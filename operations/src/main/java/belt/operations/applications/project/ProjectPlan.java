@@ -4,7 +4,6 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.operations.applications.service.Dependency;
-import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -26,7 +25,9 @@ public record ProjectPlan(
         StackSpec spec, LiveStack live, StackPlan whole, List<ServiceSummary> orphans) {
     /// @param recreated the names of the services that get new containers even if nothing has changed
     /// @param inactive the names of the services whose profiles are not enabled
-    public record Options(Set<String> recreated, Set<String> inactive, boolean removeOrphans) {}
+    /// @param planning pruning removes the orphans
+    public record Options(
+            Set<String> recreated, Set<String> inactive, StackPlanner.Options planning) {}
 
     /// As with Compose, containers that have exited are started again.
     public static ProjectPlan of(
@@ -51,7 +52,9 @@ public record ProjectPlan(
                 counters.put(service.name(), service.spec().task().forceUpdate() + 1);
             }
         }
-        List<ServiceSummary> removed = options.removeOrphans() ? orphans : List.of();
+        StackPlanner.Options planning = options.planning();
+        boolean prune = planning.leftovers() == StackPlan.Leftovers.PRUNE;
+        List<ServiceSummary> removed = prune ? orphans : List.of();
         StackPlan planned =
                 planner.plan(
                         manager,
@@ -61,13 +64,15 @@ public record ProjectPlan(
                                                 counters.getOrDefault(service.name(), 0L)))),
                         live,
                         new StackPlanner.Options(
-                                StackPlan.Leftovers.KEEP,
-                                Images.Resolve.CHANGED,
-                                List.of(),
-                                removed::contains));
+                                prune ? StackPlan.Leftovers.KEEP : planning.leftovers(),
+                                planning.resolve(),
+                                planning.joining(),
+                                planning.ignored().or(removed::contains)));
         var steps = new ArrayList<>(planned.steps());
+        // The plan of belt up lists the services that stay; the other commands warn about orphans.
         steps.removeIf(step ->
-                step instanceof StackStep.Keep keep
+                planning.leftovers() != StackPlan.Leftovers.REMOVE_OWN
+                        && step instanceof StackStep.Keep keep
                         && keep.kind().equals("service")
                         && !spec.services().containsKey(keep.name()));
         // after the builds and the saved release, so that a failed build changes nothing
@@ -115,11 +120,8 @@ public record ProjectPlan(
                         .orElseThrow();
         steps.add(new StackStep.CreateService(oneOff.from(resolved)));
         steps.replaceAll(step ->
-                step instanceof StackStep.InspectImages(Set<String> notPulled)
-                                && notPulled.contains(service)
-                        ? new StackStep.InspectImages(
-                                Stream.concat(notPulled.stream(), Stream.of(oneOff.name()))
-                                        .collect(Collectors.toSet()))
+                step instanceof StackStep.InspectImages images
+                        ? images.withOneOff(service, oneOff.name())
                         : step);
         return new StackPlan(spec.name(), steps);
     }

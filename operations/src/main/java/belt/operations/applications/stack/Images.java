@@ -6,7 +6,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.core.Secret;
+import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Resolves the images of a stack's services to the registries' current digests, so that all nodes run the same. A
 /// service whose image is written as before keeps its digest where no registry is asked or none answers.
@@ -49,10 +51,9 @@ public final class Images {
     private final ServiceLogins logins;
     private final InstantSource clock;
 
-    /// @param logins by image, for registries that require one
-    public Images(Reporter out, Map<String, Secret> logins, LoginScope scope, InstantSource clock) {
+    public Images(Reporter out, ImageLogins logins, InstantSource clock) {
         this.out = out;
-        this.logins = new ServiceLogins(out, logins, scope);
+        this.logins = new ServiceLogins(out, logins.byImage(), logins.scope());
         this.clock = clock;
     }
 
@@ -208,7 +209,43 @@ public final class Images {
         return known;
     }
 
-    static boolean forbidsPull(StackSpec stack, ServiceSpec spec) {
+    /// The step that inspects the images of a resolved stack. An image whose volumes do not matter is skipped if a registry has just
+    /// confirmed it.
+    static StackStep.InspectImages inspection(StackSpec stack, LiveStack live, Resolve when) {
+        return new StackStep.InspectImages(
+                names(stack, spec -> spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)),
+                names(
+                        stack,
+                        spec ->
+                                when != Resolve.NEVER
+                                        && needsNewImage(stack, live, spec)
+                                        && (!ImageName.pinned(spec.image())
+                                                || ImageName.pinned(StackSpec.writtenImage(spec)))),
+                names(stack, spec -> forbidsPull(stack, spec)));
+    }
+
+    /// The specs of a release already have their images' volumes, but a registry may have deleted the images since.
+    static StackStep.InspectImages inspectionOfRelease(StackSpec release, LiveStack live) {
+        return new StackStep.InspectImages(
+                Set.of(), names(release, spec -> needsNewImage(release, live, spec)), Set.of());
+    }
+
+    private static boolean needsNewImage(StackSpec stack, LiveStack live, ServiceSpec spec) {
+        return isFromRegistry(stack, spec)
+                && (!spec.replicated() || spec.replicas() > 0)
+                && live.service(spec.name())
+                        .filter(before -> before.spec().image().equals(spec.image()))
+                        .isEmpty();
+    }
+
+    private static Set<String> names(StackSpec stack, Predicate<ServiceSpec> test) {
+        return stack.services().values().stream()
+                .filter(test)
+                .map(ServiceSpec::name)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean forbidsPull(StackSpec stack, ServiceSpec spec) {
         return stack.source().pull(spec.name()) == PullPolicy.Fixed.NEVER
                 && isFromRegistry(stack, spec);
     }

@@ -4,7 +4,6 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.TaskSamples;
-import belt.model.Dialect.Rule;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
@@ -13,7 +12,6 @@ import belt.operations.applications.service.ServiceOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Adapts the plan of a deployment to the stack's releases.
@@ -50,7 +48,9 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
     }
 
     /// Records the release after the builds and pulls, so that a failed one leaves no trace.
-    StackPlan addTo(StackPlan plan) {
+    ///
+    /// @param afterBuilds the steps between the builds and the release
+    StackPlan addTo(StackPlan plan, List<StackStep> afterBuilds) {
         var steps = new ArrayList<>(plan.steps());
         steps.replaceAll(step ->
                 step instanceof StackStep.Keep keep
@@ -68,16 +68,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                                         || step instanceof StackStep.ResolveReferences)
                         .count();
         steps.add((int) preparations, step());
-        if (stack.services().values().stream()
-                .anyMatch(spec -> spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES))) {
-            steps.add(
-                    (int) preparations,
-                    new StackStep.InspectImages(
-                            stack.services().values().stream()
-                                    .filter(spec -> Images.forbidsPull(stack, spec))
-                                    .map(ServiceSpec::name)
-                                    .collect(Collectors.toSet())));
-        }
+        steps.addAll((int) preparations, afterBuilds);
         return new StackPlan(plan.stack(), steps);
     }
 

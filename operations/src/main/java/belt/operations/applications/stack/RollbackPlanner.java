@@ -33,15 +33,10 @@ import java.util.stream.Stream;
 /// Plans the return of a stack to its previous release. The plan runs no job, and leaves volumes, claims and backups as they are.
 public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
-    /// @param relocation what it does to tasks and their data
     /// @param deployment the id of the deployment that it reverts
     /// @param openedPorts the ports of existing services that become public, such as `6379:6379/tcp of shop_redis`
     public record Rollback(
-            StackSpec restored,
-            StackPlan plan,
-            Relocation relocation,
-            String deployment,
-            List<String> openedPorts) {}
+            StackSpec restored, StackPlan plan, String deployment, List<String> openedPorts) {}
 
     private final ClusterClient manager;
     private final String stack;
@@ -63,6 +58,7 @@ public final class RollbackPlanner {
         Release release = state.stored().findPrevious().orElseThrow(this::noRelease);
         StackSpec wanted = replacingFilesOfJobs(restored(release));
         var steps = new ArrayList<StackStep>();
+        steps.add(Images.inspectionOfRelease(wanted, live));
         steps.add(new StackStep.RestoreRelease(stack, state));
         wanted.services().values().forEach(this::check);
         requireNetworks(wanted);
@@ -101,7 +97,7 @@ public final class RollbackPlanner {
 
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
-        plan.requireWithinTaskLimit(manager);
+
         Relocation relocation = plan.relocation(manager);
         if (!relocation.reassignments().isEmpty()) {
             Relocation.Reassignment move = relocation.reassignments().getFirst();
@@ -114,7 +110,6 @@ public final class RollbackPlanner {
         return new Rollback(
                 wanted,
                 plan,
-                relocation,
                 release.replacedBy(),
                 wanted.services().values().stream().flatMap(this::openedPorts).toList());
     }

@@ -49,19 +49,29 @@ final class ServiceLogins {
 
     /// The login to send with a service's spec; if empty, the service keeps the one that it has.
     Secret forService(ClusterClient manager, ServiceSpec spec) {
+        Secret login = kept.contains(spec.name()) ? NONE : forPull(manager, spec);
+        if (scope == Images.LoginScope.PRIVATE && LoginMatch.hasSecret(login)) {
+            announce(image(spec));
+        }
+        return login;
+    }
+
+    /// The login with which a node pulls a service's image; empty if there is none or the image is public.
+    Secret forPull(ClusterClient manager, ServiceSpec spec) {
         String image = image(spec);
-        if (kept.contains(spec.name())) {
-            return NONE;
-        }
-        if (scope == Images.LoginScope.PRIVATE && logins.containsKey(image)) {
-            // A name without a slash is an official image of Docker Hub, or one that only the nodes
-            // have.
-            if (!image.contains("/") || ask(manager, image, NONE) == Answer.GRANTED) {
-                return NONE;
-            }
-            announce(image);
-        }
-        return forLookup(image);
+        // A name without a slash is an official image of Docker Hub, or one that only the nodes
+        // have.
+        boolean isPublic =
+                scope == Images.LoginScope.PRIVATE
+                        && logins.containsKey(image)
+                        && (!image.contains("/") || ask(manager, image, NONE) == Answer.GRANTED);
+        return isPublic ? NONE : forLookup(image);
+    }
+
+    /// Whether the tasks will pull with the service's stored login, which no client can read.
+    boolean dependsOnStored(ClusterClient manager, ServiceSummary live, ServiceSpec spec) {
+        return !LoginMatch.hasSecret(forLookup(image(spec)))
+                && manager.services().compareLogin(live, NONE).orElse(null) != LoginMatch.NONE;
     }
 
     /// The steps for the deployed services for whose registries the operator has a login.

@@ -98,8 +98,9 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     @Override
     public void execute(StackRun run) throws InterruptedException {
         run.begin(this);
+        // Nodes and containers may have changed since the plan was checked.
         requireCapableManagers(run.manager());
-        HostAccessPlan.requireRole(run.manager(), services());
+
         checkWriters(run.manager(), run.out(), List.of());
         try {
             for (StackStep step : steps) {
@@ -142,12 +143,8 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         new ForeignWriters(manager, out).check(services().toList(), defined, removed());
     }
 
-    /// @throws BeltException.InvalidInput if a step would exceed the cluster's task limit
-    public StackPlan requireWithinTaskLimit(ClusterClient manager) {
-        if (services().findAny().isPresent()) {
-            manager.services().findTaskBudget().ifPresent(this::reserveTasks);
-        }
-        return this;
+    public boolean isRollback() {
+        return steps.stream().anyMatch(StackStep.RestoreRelease.class::isInstance);
     }
 
     /// Applies the steps to a budget, as {@link TaskLimit#reserve} does.
@@ -168,7 +165,8 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                 .toList();
     }
 
-    private Stream<ServiceSpec> services() {
+    /// The services that the steps create or update.
+    public Stream<ServiceSpec> services() {
         return steps.stream().flatMap(step -> step.deployed().stream());
     }
 

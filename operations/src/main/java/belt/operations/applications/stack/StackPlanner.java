@@ -78,15 +78,20 @@ public final class StackPlanner {
                         live);
         ReleasePlanning releases = ReleasePlanning.of(manager, pinned, all);
         StackPlan compared = StackPlan.compare(releases.stack(), live, options.leftovers());
-        // Logins come first, because the plan may wait for a service that cannot pull its image.
-        var steps = new ArrayList<>(images.logins().refreshSteps(stack, live));
-        steps.addAll(
-                releases.addTo(
-                                withReruns(
-                                        manager,
-                                        live,
-                                        claims.addTo(releases.retaining(manager, compared))))
-                        .steps());
+        // Logins precede the services, because the plan may wait for one that cannot pull its
+        // image.
+        var afterBuilds = new ArrayList<>(images.logins().refreshSteps(stack, live));
+        afterBuilds.addFirst(Images.inspection(pinned, live, options.resolve()));
+        var steps =
+                new ArrayList<>(
+                        releases.addTo(
+                                        withReruns(
+                                                manager,
+                                                live,
+                                                claims.addTo(
+                                                        releases.retaining(manager, compared))),
+                                        afterBuilds)
+                                .steps());
         steps.addAll(checks);
         return new StackPlan(stack.name(), steps);
     }
@@ -114,7 +119,12 @@ public final class StackPlanner {
                                 .steps());
         steps.addFirst(new StackStep.ResolveReferences(stack));
         steps.addAll(Images.checks(stack));
-        return ReleasePlanning.ofNew(stack).addTo(new StackPlan(stack.name(), steps));
+        return ReleasePlanning.ofNew(stack)
+                .addTo(
+                        new StackPlan(stack.name(), steps),
+                        List.of(
+                                Images.inspection(
+                                        stack, LiveStack.NOTHING, Images.Resolve.ALWAYS)));
     }
 
     private ClaimPlan claims(

@@ -6,7 +6,6 @@ import belt.client.TaskGroup;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.StopRequest;
-import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
@@ -26,9 +25,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ public final class StackRun {
 
     /// The paths of the `VOLUME` instructions of the inspected images, by service.
     private final Map<String, List<String>> imageVolumes = new HashMap<>();
+
+    /// The services whose images need no further inspection.
+    private final Set<String> inspected = new HashSet<>();
 
     private List<StackStep> steps = List.of();
     private @Nullable ReleaseRecorder releases;
@@ -78,7 +82,7 @@ public final class StackRun {
 
     void begin(StackPlan plan) {
         steps = plan.steps();
-        imageVolumes.clear();
+
         releases = new ReleaseRecorder(out, plan);
     }
 
@@ -133,57 +137,98 @@ public final class StackRun {
                         Images.checks(stack)));
     }
 
-    void inspectImages(Set<String> notPulled) throws InterruptedException {
-        var requests = new ArrayList<ImageInspector.Request>();
-        for (StackStep step : steps) {
-            ServiceSpec spec = step.deployed().map(each -> withDigest(each, "")).orElse(null);
-            if (spec == null
-                    || spec.exec()
-                    || !spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES)
-                    || (spec.labels().containsKey(StackSpec.ONE_OFF_LABEL)
-                            && !notPulled.contains(spec.name()))) {
-                continue;
+    /// Runs the inspection of a plan ahead of its other steps, for the images that it does not build.
+    public void inspectExistingImages(StackPlan plan) throws InterruptedException {
+        List<String> built = plan.builds().stream().map(ServiceBuild::image).toList();
+        for (StackStep step : plan.steps()) {
+            if (step instanceof StackStep.InspectImages inspection) {
+                inspectImages(
+                        inspection,
+                        plan.steps().stream()
+                                .filter(each ->
+                                        each.deployed()
+                                                .filter(spec -> built.contains(spec.image()))
+                                                .isEmpty())
+                                .toList());
             }
-            Set<String> running = Set.of();
-            if (step instanceof StackStep.UpdateService update
-                    && ClusterImage.find(spec.image()).isEmpty()) {
-                ServiceSummary live = manager().services().require(update.id());
-                if (AnonymousVolumes.areKnown(live.spec(), spec)) {
-                    continue;
-                }
-                running =
-                        manager().tasks().groups(Map.of("service", List.of(live.id()))).stream()
-                                .map(TaskGroup::key)
-                                .filter(TaskGroup.Key::running)
-                                .map(TaskGroup.Key::nodeId)
-                                .collect(Collectors.toSet());
-            }
-            boolean pull = !notPulled.contains(spec.name());
-            if (pull
-                    && ImageName.pinned(spec.image())
-                    && ClusterImage.find(spec.image()).isEmpty()) {
-                out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
-            }
-            requests.add(
-                    new ImageInspector.Request(
-                            spec, pull ? login(spec) : Secret.of(""), running, pull));
         }
-        imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
-        // A one-off container is inspected only to see that a node has its image.
-        requests.stream()
-                .map(ImageInspector.Request::spec)
-                .filter(spec -> spec.labels().containsKey(StackSpec.ONE_OFF_LABEL))
-                .forEach(spec -> imageVolumes.remove(spec.name()));
+    }
+
+    void inspectImages(StackStep.InspectImages inspection) throws InterruptedException {
+        inspectImages(inspection, steps);
+    }
+
+    private void inspectImages(StackStep.InspectImages inspection, List<StackStep> candidates)
+            throws InterruptedException {
+        var requests = new ArrayList<ImageInspector.Request>();
+        for (StackStep step : candidates) {
+            if (step.deployed()
+                    .filter(spec -> !spec.exec() && inspected.add(spec.name()))
+                    .isPresent()) {
+                findRequest(inspection, step).ifPresent(requests::add);
+            }
+        }
+        if (!requests.isEmpty()) {
+            imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
+            requests.forEach(request -> warnOfVolumes(request.spec()));
+        }
+    }
+
+    private Optional<ImageInspector.Request> findRequest(
+            StackStep.InspectImages inspection, StackStep step) throws InterruptedException {
+        ServiceSpec planned = step.deployed().orElseThrow();
+        ServiceSpec spec = withDigest(planned, "");
+        boolean volumes = inspection.volumes().contains(spec.name());
+        boolean pull = !inspection.notPulled().contains(spec.name());
+        boolean confirmed =
+                !inspection.unconfirmed().contains(spec.name())
+                        || pinned.containsKey(planned.image());
+        if (!volumes && pull && confirmed) {
+            return Optional.empty();
+        }
+        boolean fromRegistry = ClusterImage.find(spec.image()).isEmpty();
+        Set<String> running = Set.of();
+        if (step instanceof StackStep.UpdateService update && fromRegistry) {
+            ServiceSummary live = manager().services().require(update.id());
+            if (volumes
+                    ? AnonymousVolumes.areKnown(live.spec(), spec)
+                    : images.logins().dependsOnStored(manager(), live, spec)) {
+                return Optional.empty();
+            }
+            running =
+                    manager().tasks().groups(Map.of("service", List.of(live.id()))).stream()
+                            .map(TaskGroup::key)
+                            .filter(TaskGroup.Key::running)
+                            .map(TaskGroup.Key::nodeId)
+                            .collect(Collectors.toSet());
+        }
+        if (volumes && pull && fromRegistry && ImageName.pinned(spec.image())) {
+            out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
+        }
+        return Optional.of(
+                new ImageInspector.Request(
+                        spec,
+                        pull ? images.logins().forPull(manager(), spec) : Secret.of(""),
+                        running,
+                        pull,
+                        volumes));
     }
 
     /// A spec with the digest and the volumes that earlier steps have found for its image.
     ///
     /// @param currentImage empty for a new service
     ServiceSpec complete(ServiceSpec spec, String currentImage) {
+        return withDigest(withVolumes(spec), currentImage);
+    }
+
+    private ServiceSpec withVolumes(ServiceSpec spec) {
+        return AnonymousVolumes.withImageVolumes(
+                spec, imageVolumes.getOrDefault(spec.name(), spec.container().imageVolumes()));
+    }
+
+    private void warnOfVolumes(ServiceSpec spec) {
         List<String> planned = spec.container().imageVolumes();
-        ServiceSpec complete =
-                AnonymousVolumes.withImageVolumes(
-                        spec, imageVolumes.getOrDefault(spec.name(), planned));
+        ServiceSpec complete = withVolumes(spec);
         for (String path : complete.container().imageVolumes()) {
             if (!planned.contains(path)) {
                 out.warnOnce(
@@ -198,7 +243,6 @@ public final class StackRun {
                                 .formatted(spec.name(), mount.target(), mount.source()));
             }
         }
-        return withDigest(complete, currentImage);
     }
 
     private ServiceSpec withDigest(ServiceSpec spec, String currentImage) {

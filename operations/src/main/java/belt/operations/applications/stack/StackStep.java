@@ -25,6 +25,7 @@ import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.spec.json.SpecCodec;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -455,13 +456,25 @@ public sealed interface StackStep extends Step<StackRun> {
         }
     }
 
-    /// Finds the image volumes of the Compose services that the plan deploys.
+    /// Has nodes inspect the images of the services that the plan deploys.
     ///
+    /// @param volumes the services that need the volumes of their images
+    /// @param unconfirmed the services whose images may not exist
     /// @param notPulled the services whose images must already be on a node
-    record InspectImages(Set<String> notPulled) implements Bookkeeping {
+    record InspectImages(Set<String> volumes, Set<String> unconfirmed, Set<String> notPulled)
+            implements Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.inspectImages(notPulled);
+            run.inspectImages(this);
+        }
+
+        /// Applies the pull policy of a service to its one-off container.
+        public InspectImages withOneOff(String service, String oneOff) {
+            var all = new HashSet<>(notPulled);
+            if (notPulled.contains(service)) {
+                all.add(oneOff);
+            }
+            return new InspectImages(volumes, unconfirmed, all);
         }
     }
 

@@ -2,9 +2,9 @@ package belt.operations.membership.rotation;
 
 import belt.client.ServiceSummary;
 import belt.operations.Progress;
+import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.service.Convergence;
-import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
@@ -13,7 +13,7 @@ import belt.operations.workspace.state.ClusterState;
 public record MonitorRotation(
         ClusterState cluster,
         MonitorStack monitor,
-        StackRun stackRun,
+        Deployer deployer,
         Convergence convergence,
         Reporter out) {
     public void run(Exclusive lock) throws InterruptedException {
@@ -48,7 +48,7 @@ public record MonitorRotation(
                                                 "the monitor's database, placement or port was removed, so it cannot be redeployed")
                                         .withRemedy("belt monitor up NODE"));
         monitor.replacePasswords();
-        monitor.redeployment(location).execute(stackRun);
+        deployer.deploy(monitor.redeployment(location));
         monitor.updatePushPassword();
         return true;
     }

@@ -4,8 +4,8 @@ import belt.client.ClusterClient;
 import belt.client.OperatorSummary;
 import belt.operations.access.operator.Operators;
 import belt.operations.access.ssh.AdminKeys;
+import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.monitor.MonitorStack;
-import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
@@ -28,7 +28,7 @@ public final class OperatorReissue {
     private final ClusterClient manager;
     private final Operators operators;
     private final MonitorStack monitor;
-    private final StackRun stackRun;
+    private final Deployer deployer;
     private final InstantSource clock;
     private final Reporter out;
 
@@ -37,14 +37,14 @@ public final class OperatorReissue {
             ClusterClient manager,
             Operators operators,
             MonitorStack monitor,
-            StackRun stackRun,
+            Deployer deployer,
             InstantSource clock,
             Reporter out) {
         this.cluster = cluster;
         this.manager = manager;
         this.operators = operators;
         this.monitor = monitor;
-        this.stackRun = stackRun;
+        this.deployer = deployer;
         this.clock = clock;
         this.out = out;
     }
@@ -107,7 +107,7 @@ public final class OperatorReissue {
         monitor.certificate().revokeAll();
         Optional<MonitorStack.Location> prometheus = monitor.findPrometheus();
         if (prometheus.isPresent()) {
-            monitor.redeployment(prometheus.get()).execute(stackRun);
+            deployer.deploy(monitor.redeployment(prometheus.get()));
         }
     }
 }

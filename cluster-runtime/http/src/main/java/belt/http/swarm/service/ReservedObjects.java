@@ -5,27 +5,17 @@ import belt.http.swarm.node.ClientRole;
 import belt.model.FileKind;
 import belt.model.ResourceAccess.Level;
 import belt.model.ServiceSpec;
-import belt.model.route.ProxyLabels;
-import belt.model.state.ResourceTypes;
+import belt.model.state.ReservedNames;
 import belt.store.Store;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// Restricts the names and labels of belt's own services, secrets and configs to admins.
 final class ReservedObjects {
-    private static final Pattern FILE_NAME =
-            Pattern.compile(
-                    "belt-acme-account|belt-(autoscale|(cert|order|proxy)-.*)-[0-9a-f]{12}",
-                    Pattern.CASE_INSENSITIVE);
 
     private ReservedObjects() {}
 
-    static boolean isReserved(ServiceSpec spec) {
-        return ResourceTypes.isSystemService(spec.name()) || ProxyLabels.isProxy(spec.labels());
-    }
-
     static void checkService(Exchange exchange, Store store, ServiceSpec spec) {
-        if (isReserved(spec)) {
+        if (ReservedNames.include(spec)) {
             requireAdmin(exchange, store, "service " + spec.name());
         }
     }
@@ -36,7 +26,7 @@ final class ReservedObjects {
             FileKind kind,
             String name,
             Map<String, String> labels) {
-        if (FILE_NAME.matcher(name).matches() || labels.containsKey(ProxyLabels.PART)) {
+        if (ReservedNames.includeFile(name, labels)) {
             requireAdmin(exchange, store, kind + " " + name);
         }
     }

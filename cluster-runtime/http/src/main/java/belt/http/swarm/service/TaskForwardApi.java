@@ -11,6 +11,7 @@ import belt.http.swarm.node.LocalTask;
 import belt.model.HostAccess;
 import belt.model.ResourceAccess.Level;
 import belt.model.TaskId;
+import belt.model.state.ReservedNames;
 import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.Socket;
@@ -43,7 +44,7 @@ public final class TaskForwardApi {
                                                 + " is not running on this node"));
         String service = task.spec().name();
         var role = new ClientRole(ClientRights.role(exchange));
-        if (ReservedObjects.isReserved(task.spec())) {
+        if (ReservedNames.include(task.spec())) {
             role.require(Level.ADMIN, "connecting to belt's own service " + service);
         }
         if (!HostAccess.restricted(task.spec().container()).isEmpty()) {

@@ -1,0 +1,93 @@
+package belt.cli.command.stack;
+
+import belt.cli.command.Call;
+import belt.cli.command.Execution;
+import belt.cli.command.RelocationGuard;
+import belt.cli.command.service.RouteReport;
+import belt.operations.Progress;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Application;
+import belt.operations.applications.deploy.Deployment;
+import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.stack.ImageLogins;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
+///
+/// @param stack the objects that the plan was made for
+public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins logins) {
+    public static DeployRun of(Call call, Application application, StackPlan plan) {
+        return new DeployRun(call, application.spec(), plan, application.logins());
+    }
+
+    /// @param afterwards runs after the steps, but not in a dry run
+    public int run(Execution.Work afterwards) throws InterruptedException {
+        return run(UnaryOperator.identity(), afterwards);
+    }
+
+    /// @param questions adds the command's own questions
+    int run(UnaryOperator<Execution> questions, Execution.Work afterwards)
+            throws InterruptedException {
+        var applications = new ApplicationsWiring(call.invocation());
+        Deployment deployment =
+                applications.deployer(logins).check(plan, stack.services().values());
+        var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
+        Execution execution =
+                Execution.of(call, plan.planned())
+                        .namingCluster()
+                        .binding(plan.inputs())
+                        .showing(call.out()::announce)
+                        .checking(deployment::prepare)
+                        .guarded(guard, RelocationGuard::confirmUpdate);
+        return questions
+                .apply(execution)
+                .exit(() -> {
+                    // A rollback is short, and finishes its current step after Ctrl-C.
+                    try (var _ =
+                            plan.isRollback()
+                                    ? call.interrupts()
+                                            .during("belt stack rollback " + plan.stack())
+                                    : null) {
+                        deployment.execute(plan, guard.relocation().reassignments());
+                    }
+                    return afterwards.run();
+                });
+    }
+
+    /// Shows the progress of these services. Ctrl-C ends the wait, and the cluster continues.
+    public static void await(
+            Call call, StackPlan plan, Collection<String> services, DeploymentWait.Until until)
+            throws InterruptedException {
+        DeploymentWait wait = new ApplicationsWiring(call.invocation()).deploymentWait();
+        if (until != DeploymentWait.Until.CONVERGED) {
+            wait.await(List.of(plan), services, until, plan.changes(), Progress.NONE);
+            return;
+        }
+        try (Progress progress = call.progress("service");
+                var scope =
+                        call.interrupts()
+                                .watching("belt service ps " + String.join(" ", services))) {
+            scope.interruptible(true);
+            wait.await(List.of(plan), services, until, plan.changes(), progress);
+        }
+    }
+
+    /// Waits for these services, then prints the result and their routes.
+    public void finish(Collection<String> services, DeploymentWait.Until until)
+            throws InterruptedException {
+        await(call, plan, services, until);
+        if (call.out().structured()) {
+            plan.planned().forEach(call.out()::plan);
+            call.out().expectResults();
+        } else if (!plan.changes()) {
+            call.out().line("nothing to do");
+        }
+        if (until != DeploymentWait.Until.ACCEPTED) {
+            RouteReport.show(call, call.apis(), services);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package belt.operations.applications.deploy;
+
+import belt.client.ClusterClient;
+import belt.model.Dialect;
+import belt.model.ServiceName;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.project.ProjectPlan;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.ImageLogins;
+import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
+import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The Compose files of a stack or project, converted and validated. Every command that deploys such files gets its steps here.
+public final class Application {
+    private final Compose compose;
+    private final StackSpec spec;
+    private final ImageLogins logins;
+    private final StackPlanner planner;
+
+    private Application(Compose compose, StackSpec spec, ImageLogins logins, StackPlanner planner) {
+        this.compose = compose;
+        this.spec = spec;
+        this.logins = logins;
+        this.planner = planner;
+    }
+
+    /// Needs no cluster.
+    ///
+    /// @param registryAuth whether the operator has asked to send registry logins to the nodes
+    /// @throws BeltException.InvalidInput if a manager would reject one of the objects
+    public static Application read(
+            Environment environment,
+            Reporter out,
+            String name,
+            Compose compose,
+            boolean registryAuth)
+            throws InterruptedException {
+        StackSpec spec = ProjectConverter.convert(name, compose, environment);
+        StackChecks.validate(spec);
+        spec.source().notices().forEach(out::warn);
+        ImageLogins logins;
+        if (registryAuth) {
+            logins = ImageLogins.all(environment, spec);
+        } else if (compose.dialect().has(Dialect.Rule.AUTOMATIC_LOGINS)) {
+            logins =
+                    new ImageLogins(
+                            RegistryLogins.available(environment, spec, out::warnOnce),
+                            Images.LoginScope.PRIVATE);
+        } else {
+            logins =
+                    new ImageLogins(
+                            RegistryLogins.available(environment, spec, out::detail),
+                            Images.LoginScope.STORED);
+        }
+        return new Application(
+                compose,
+                spec,
+                logins,
+                new StackPlanner(out, new Images(out, logins, environment.clock())));
+    }
+
+    public StackSpec spec() {
+        return spec;
+    }
+
+    public ImageLogins logins() {
+        return logins;
+    }
+
+    /// @param pulls replaces the pull policies of the files, by service name
+    public Application withPulls(Map<String, PullPolicy> pulls) {
+        return new Application(compose, spec.withPulls(pulls), logins, planner);
+    }
+
+    /// The steps for a cluster that does not exist yet.
+    public StackPlan planNew(List<PlannedNode> nodes) {
+        return planner.planNew(spec, nodes);
+    }
+
+    /// Compares the files with the cluster. Changes nothing.
+    ///
+    /// @param recreated the names of the services that get new containers even if nothing has changed
+    public ProjectPlan plan(
+            ClusterClient manager,
+            LiveStack live,
+            StackPlanner.Options options,
+            Set<String> recreated)
+            throws InterruptedException {
+        if (!compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)) {
+            return new ProjectPlan(
+                    spec, live, planner.plan(manager, spec, live, options), List.of());
+        }
+        Set<String> inactive =
+                compose.inactiveServices().stream()
+                        .map(key -> ServiceName.of(spec.name(), key))
+                        .collect(Collectors.toSet());
+        return ProjectPlan.of(
+                manager,
+                planner,
+                spec,
+                live,
+                new ProjectPlan.Options(recreated, inactive, options));
+    }
+}

@@ -1,0 +1,89 @@
+package belt.operations.applications.deploy;
+
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.model.ServiceSpec;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.image.ImageBuilds;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.Access;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Checks plans against the cluster. Only the resulting {@link Deployment} executes them, so no command can skip a check.
+public final class Deployer {
+    /// What the command does to the nodes before it deploys.
+    ///
+    /// @param exist false for a new cluster
+    /// @param change whether nodes join, start or are upgraded; checks that depend on them are then postponed
+    /// @param joining the number of new nodes
+    public record Nodes(boolean exist, boolean change, long joining) {
+        public static final Nodes UNCHANGED = new Nodes(true, false, 0);
+    }
+
+    private final Apis apis;
+    private final Reporter out;
+    private final Access access;
+    private final ImageBuilds builds;
+    private final Supplier<StackRun> runs;
+
+    public Deployer(
+            Apis apis, Reporter out, Access access, ImageBuilds builds, Supplier<StackRun> runs) {
+        this.apis = apis;
+        this.out = out;
+        this.access = access;
+        this.builds = builds;
+        this.runs = runs;
+    }
+
+    /// Checks and executes a plan that needs no further confirmation.
+    public void deploy(StackPlan plan) throws InterruptedException {
+        check(plan, List.of()).execute(plan, List.of());
+    }
+
+    public Deployment check(StackPlan plan, Collection<ServiceSpec> defined)
+            throws InterruptedException {
+        return check(List.of(plan), defined, Nodes.UNCHANGED);
+    }
+
+    /// Changes nothing.
+    ///
+    /// @param plans in the order of execution
+    /// @param defined the services of the files, including the unchanged ones
+    /// @throws BeltException if the cluster would reject a step
+    public Deployment check(List<StackPlan> plans, Collection<ServiceSpec> defined, Nodes nodes)
+            throws InterruptedException {
+        var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
+        if (nodes.exist()) {
+            ClusterClient manager = apis.recentManager();
+            checkRole(manager, all);
+            if (all.services().findAny().isPresent()) {
+                manager.services()
+                        .findTaskBudget()
+                        .ifPresent(
+                                budget -> all.reserveTasks(budget.withAddedNodes(nodes.joining())));
+            }
+            all.checkWriters(manager, out, defined);
+            if (!nodes.change()) {
+                all.requireCapableManagers(manager);
+                builds.check(all.builds());
+            }
+        }
+        return new Deployment(plans, runs.get(), nodes.exist() && !nodes.change());
+    }
+
+    /// Any role may preview a deployment, so a dry run only warns.
+    private void checkRole(ClusterClient manager, StackPlan plan) {
+        try {
+            RoleCheck.require(manager, plan);
+        } catch (BeltException.MissingCredentials e) {
+            if (access.writes()) {
+                throw e;
+            }
+            out.warnOnce("this will be refused: " + e.getMessage());
+        }
+    }
+}

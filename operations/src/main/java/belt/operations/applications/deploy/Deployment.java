@@ -1,0 +1,40 @@
+package belt.operations.applications.deploy;
+
+import belt.core.BeltException;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
+import java.util.List;
+
+/// Plans that have passed the checks of {@link Deployer}. Used once, by one thread.
+public final class Deployment {
+    private final List<StackPlan> plans;
+    private final StackRun run;
+    private final boolean nodesReady;
+
+    Deployment(List<StackPlan> plans, StackRun run, boolean nodesReady) {
+        this.plans = List.copyOf(plans);
+        this.run = run;
+        this.nodesReady = nodesReady;
+    }
+
+    /// Verifies that the images are available and reports their volumes, before the operator confirms. Nodes may pull images, so a dry
+    /// run omits this. Images that depend on a build or on new nodes are inspected later, before the first object of their stack changes.
+    public void prepare() throws InterruptedException {
+        if (nodesReady) {
+            for (StackPlan plan : plans) {
+                run.inspectExistingImages(plan);
+            }
+        }
+    }
+
+    /// @param plan one of the checked plans
+    /// @param reassignments the claims that the operator has agreed to move without their data
+    public void execute(StackPlan plan, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
+        if (!plans.contains(plan)) {
+            throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
+        }
+        plan.reassigning(reassignments).execute(run);
+    }
+}
