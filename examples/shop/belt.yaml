@@ -11,4 +11,4 @@ machines:
     labels: {disk: shop}
   - name: worker2
 
-compose: [compose.yaml, hello/compose.yaml]
+stack: [compose.yaml, hello/compose.yaml]

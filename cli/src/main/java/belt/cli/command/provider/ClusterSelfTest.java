@@ -90,7 +90,7 @@ record ClusterSelfTest(
         ClusterState files = belt.directory().state();
         var cluster =
                 new StringBuilder(
-                        "cluster: %s\nprovider: %s\ncompose: compose.yaml\nmachines:\n"
+                        "cluster: %s\nprovider: %s\nstack: compose.yaml\nmachines:\n"
                                 .formatted(files.name(), quoted(cleanup.type().name())));
         var compose = new StringBuilder("name: test\nservices:\n");
         String settings =

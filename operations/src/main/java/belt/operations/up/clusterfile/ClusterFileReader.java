@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
@@ -26,6 +27,7 @@ public final class ClusterFileReader {
                     "provider",
                     "machines",
                     "services",
+                    "stack",
                     "compose",
                     ProxyKeys.KEY,
                     "project",
@@ -91,7 +93,7 @@ public final class ClusterFileReader {
                 && keys.get("machines") == null) {
             throw root.bad(YamlProblem.MISSING_KEY, "the key cluster is missing")
                     .withDetail(
-                            "this looks like a Compose file: reference it with compose: in a belt.yaml, or deploy it to the active cluster")
+                            "this looks like a Compose file: reference it with project: or stack: in a belt.yaml, or deploy it to the active cluster")
                     .withRemedy("belt stack deploy -c " + ShellWords.quote(label) + " NAME");
         }
         Map<String, YamlNode> top = root.entries(TOP);
@@ -118,12 +120,13 @@ public final class ClusterFileReader {
                                             part,
                                             Path.of(label).toAbsolutePath().resolveSibling(""))));
         }
+        requireOneApplication(top);
         var file =
                 new ClusterFile(
                         name,
                         machines,
                         services,
-                        compose(label, top),
+                        stack(label, top),
                         project(label, top),
                         ProxyKeys.read(top.get(ProxyKeys.KEY)),
                         pool(top),
@@ -156,22 +159,28 @@ public final class ClusterFileReader {
         }
     }
 
-    /// Paths are relative to the file.
-    private static List<String> compose(String label, Map<String, YamlNode> top) {
-        return top.containsKey("compose")
-                ? part(top, "compose").elements().stream()
-                        .map(each -> each.read(text -> sibling(label, text)))
-                        .toList()
-                : List.of();
+    private static void requireOneApplication(Map<String, YamlNode> top) {
+        List<String> given =
+                Stream.of("project", "stack", "compose").filter(top::containsKey).toList();
+        if (given.size() > 1) {
+            throw part(top, given.getFirst())
+                    .bad(
+                            YamlProblem.BAD_VALUE,
+                            String.join(" and ", given) + " cannot be used together");
+        }
+    }
+
+    /// Paths are relative to the file. `compose` is the former name of the key.
+    private static List<String> stack(String label, Map<String, YamlNode> top) {
+        return Stream.ofNullable(top.getOrDefault("stack", top.get("compose")))
+                .flatMap(files -> files.elements().stream())
+                .map(each -> each.read(text -> sibling(label, text)))
+                .toList();
     }
 
     private static Optional<String> project(String label, Map<String, YamlNode> top) {
-        YamlNode directory = top.get("project");
-        if (directory != null && top.containsKey("compose")) {
-            throw directory.bad(
-                    YamlProblem.BAD_VALUE, "project and compose cannot be used together");
-        }
-        return Optional.ofNullable(directory).map(each -> each.read(text -> sibling(label, text)));
+        return Optional.ofNullable(top.get("project"))
+                .map(each -> each.read(text -> sibling(label, text)));
     }
 
     private static String sibling(String label, String path) {

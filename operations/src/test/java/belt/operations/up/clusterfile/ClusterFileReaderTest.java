@@ -207,4 +207,19 @@ class ClusterFileReaderTest {
                         () -> ClusterFileReader.parse("belt.yaml", file + "{proxy_protocol: true}"))
                 .hasMessageContainingAll("belt.yaml:3", "not an IP address or range");
     }
+
+    @Test
+    void composeIsAnAliasOfStack() {
+        String head = "cluster: c\nmachines: [{name: a, role: manager}]\n";
+        for (String key : List.of("stack", "compose")) {
+            assertThat(
+                            ClusterFileReader.parse("app/f", head + key + ": [a.yaml, b.yaml]")
+                                    .compose())
+                    .containsExactly("app/a.yaml", "app/b.yaml");
+        }
+        assertThatThrownBy(() -> ClusterFileReader.parse("f", head + "stack: a\ncompose: b"))
+                .hasMessage("f:3:8: stack and compose cannot be used together");
+        assertThatThrownBy(() -> ClusterFileReader.parse("f", head + "stack: a\nproject: ."))
+                .hasMessageContaining("project and stack");
+    }
 }
