@@ -130,7 +130,8 @@ class ContainerFieldsTest {
                             List.of("nofile=9:9"),
                             "ulimits: {nofile: 9}",
                             "--ulimit nofile=9"),
-                    new Sample("isolation", "process", "isolation: process", null),
+                    // A plan rejects every value but the default, because Linux has no other.
+                    new Sample("isolation", "process", null, null),
                     new Sample("oomScoreAdj", 5L, "oom_score_adj: 5", "--oom-score-adj 5"),
                     new Sample(
                             "privileges",

@@ -5,8 +5,8 @@ import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
-import belt.model.Signal;
 import belt.spec.ApiError;
+import belt.spec.check.EngineCheck;
 import belt.spec.check.FileCheck;
 import belt.spec.check.NetworkCheck;
 import belt.spec.check.ServiceCheck;
@@ -14,6 +14,8 @@ import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a manager's stateless validation without sending a request, so that a plan rejects what the manager would
 /// reject. Each method throws the {@link BeltException} that the manager's response would cause.
@@ -32,13 +34,6 @@ public final class Preflight {
                                         .secrets(withIds(spec.container().secrets()))
                                         .configs(withIds(spec.container().configs())));
         check(SpecCodec.SERVICE, complete, ServiceCheck::check);
-        // The manager accepts it, as Swarm does, but the engine would reject every task.
-        String signal = spec.container().stopSignal();
-        if (!spec.exec() && !Signal.isValid(signal)) {
-            throw failure(
-                    ApiError.badRequest(
-                            "stop_signal '" + signal + "' is not a signal such as SIGTERM"));
-        }
         try {
             spec.checkRoutes();
         } catch (IllegalArgumentException e) {
@@ -55,6 +50,20 @@ public final class Preflight {
             return;
         }
         check(wanted);
+        checkContainer(stored, wanted, _ -> "");
+    }
+
+    /// Rejects what {@link EngineCheck} finds, except values that the service already has: they must not block other changes.
+    ///
+    /// @param stored null for a new service
+    /// @param prefix returns the start of the message for a Compose key, such as its position in a file
+    public static void checkContainer(
+            @Nullable ServiceSpec stored, ServiceSpec wanted, UnaryOperator<String> prefix) {
+        for (EngineCheck.Violation each : EngineCheck.violations(wanted)) {
+            if (stored == null || !EngineCheck.violations(stored).contains(each)) {
+                throw failure(ApiError.badRequest(prefix.apply(each.key()) + each.message()));
+            }
+        }
     }
 
     /// Checks that no other service publishes one of the service's ports.

@@ -31,8 +31,8 @@ public final class Signal {
     /// Whether the Docker Engine accepts the name. An empty one stands for the default.
     public static boolean isValid(String name) {
         String bare = name.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
-        return name.matches("\\d*")
+        return name.matches("(0*[1-9]\\d*)?")
                 || NAMES.contains(bare)
-                || bare.matches("CLD|IOT|POLL|RTMIN(\\+\\d+)?|RTMAX(-\\d+)?");
+                || bare.matches("CLD|IOT|POLL|RTMIN(\\+([1-9]|1[0-5]))?|RTMAX(-([1-9]|1[0-4]))?");
     }
 }

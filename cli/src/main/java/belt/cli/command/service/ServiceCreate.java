@@ -117,6 +117,7 @@ final class ServiceCreate implements Command {
     public int run(Call call) throws InterruptedException {
         ServiceSpec wanted = wanted(call);
         Preflight.check(wanted);
+        Preflight.checkContainer(null, wanted, _ -> "");
         if (!ContainerFeatures.CURRENT.requiredBy(wanted.container()).isEmpty()) {
             call.apis().manager().client().services().requireSupport(wanted);
         }

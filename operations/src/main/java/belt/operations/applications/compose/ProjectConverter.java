@@ -165,6 +165,10 @@ public final class ProjectConverter {
                             + " mounts the Docker socket, which shows only the containers of its own node, under the names of their tasks");
         }
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
+        for (String member : service.members().keySet()) {
+            String place = compose.places().getOrDefault(key + "/" + member, compose.place(key));
+            places.put(ObjectName.serviceKey(name, member), place + ": service " + key);
+        }
         dependencies.put(name, converter.dependencies());
         BuildKeys.findPolicy(service).ifPresent(policy -> pulls.put(name, policy));
 

@@ -71,9 +71,7 @@ final class ServiceReader {
 
     /// Records references, which are checked once all files are read.
     private void remember(String service, String key, YamlNode value) {
-        if (key.equals("build")) {
-            places.put(service + "/build", value.where());
-        }
+        places.put(service + "/" + key, value.where());
         if (!Set.of("networks", "volumes", "secrets", "configs").contains(key)) {
             return;
         }

@@ -10,6 +10,7 @@ import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.Phrase;
@@ -34,7 +35,9 @@ public record ObjectPlan(
     public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
         objects.services().values().forEach(client.services()::requireSupport);
         var spec = StackSpec.ofObjects(objects.networks(), objects.services());
-        StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
+        LiveStack live = LiveStack.of(client);
+        StackChecks.checkContainers(spec, live);
+        StackPlan stack = StackPlan.of(spec, live, StackPlan.Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, NodeSettings>();
         var changes = new ArrayList<PlannedChange>();
         objects.nodes()

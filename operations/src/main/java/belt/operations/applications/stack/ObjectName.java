@@ -21,6 +21,11 @@ public record ObjectName(Kind kind, String name) {
         return new ObjectName(Kind.SERVICE, name);
     }
 
+    /// One of a service's keys in its file, such as `dns`.
+    public static ObjectName serviceKey(String service, String key) {
+        return service(service + "/" + key);
+    }
+
     public static ObjectName network(String name) {
         return new ObjectName(Kind.NETWORK, name);
     }

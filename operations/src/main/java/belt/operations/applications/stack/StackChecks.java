@@ -41,6 +41,16 @@ public final class StackChecks {
                         at(source.place(ObjectName.service(name)), () -> Preflight.check(spec)));
     }
 
+    /// Rejects new values with which no container could start. A rollback skips this check, because it restores stored values.
+    public static void checkContainers(StackSpec stack, LiveStack live) {
+        stack.services()
+                .forEach((name, spec) ->
+                        Preflight.checkContainer(
+                                live.service(name).map(ServiceSummary::spec).orElse(null),
+                                spec,
+                                key -> stack.source().place(name, key) + ": "));
+    }
+
     /// Runs a check, and adds a place in a file to the message of its failure.
     public static void at(String place, Runnable check) {
         try {

@@ -58,6 +58,7 @@ public final class StackPlanner {
         manager.services().requireSupport(stack.services().values());
         // before registries are queried, which can take long
         StackChecks.check(stack, live, options.leftovers());
+        StackChecks.checkContainers(stack, all);
         ClaimPlan claims =
                 claims(
                         stack,
@@ -107,6 +108,7 @@ public final class StackPlanner {
     private StackPlan planNewObjects(StackSpec stack, List<PlannedNode> nodes) {
         StackPlan.Leftovers leftovers = StackPlan.Leftovers.REMOVE_OWN;
         StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
+        StackChecks.checkContainers(stack, LiveStack.NOTHING);
         ClaimPlan claims =
                 claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers, List.of());
         var steps =

@@ -82,6 +82,12 @@ public record StackSource(
         return places.getOrDefault(object, object.toString());
     }
 
+    /// The place of one of a service's keys, or else of the service.
+    String place(String service, String key) {
+        return places.getOrDefault(
+                ObjectName.serviceKey(service, key), place(ObjectName.service(service)));
+    }
+
     Set<String> externalVolumes() {
         return external.stream()
                 .filter(each -> each.kind() == ObjectName.Kind.VOLUME)
