@@ -6,7 +6,10 @@ import belt.model.NodeState;
 import belt.model.Reachability;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// What a dashboard shows of the cluster.
 ///
 /// @param samples of the last hour, the oldest first
+/// @param verdicts by service name; an older leader sends none
 public record ClusterOverview(
         List<Node> nodes,
         List<Service> services,
         List<Sample> samples,
         List<Route> routes,
         List<Volume> volumes,
-        List<ClusterProblem> problems) {
+        List<ClusterProblem> problems,
+        Map<String, ServiceVerdict> verdicts) {
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
@@ -29,11 +34,20 @@ public record ClusterOverview(
         routes = List.copyOf(routes);
         volumes = List.copyOf(volumes);
         problems = List.copyOf(problems);
+        verdicts = Map.copyOf(verdicts);
     }
 
     /// What an older leader reports.
     public ClusterOverview(List<Node> nodes, List<Service> services, List<Sample> samples) {
-        this(nodes, services, samples, List.of(), List.of(), List.of());
+        this(nodes, services, samples, List.of(), List.of(), List.of(), Map.of());
+    }
+
+    public ClusterOverview withVerdicts(Map<String, ServiceVerdict> others) {
+        return new ClusterOverview(nodes, services, samples, routes, volumes, problems, others);
+    }
+
+    public ServiceVerdict verdict(Service service) {
+        return verdicts.getOrDefault(service.name(), ServiceVerdict.HEALTHY);
     }
 
     public record Route(String url, String host, String path, String service) {
@@ -253,6 +267,27 @@ public record ClusterOverview(
                 overview.objects("Samples").stream().map(Sample::of).toList(),
                 overview.objects("Routes").stream().map(Route::of).toList(),
                 overview.objects("Volumes").stream().map(Volume::of).toList(),
-                HealthClient.decode(overview));
+                HealthClient.decode(overview),
+                decodeVerdicts(overview));
+    }
+
+    private static Map<String, ServiceVerdict> decodeVerdicts(JsonObject overview) {
+        var verdicts = new HashMap<String, ServiceVerdict>();
+        for (JsonObject service : overview.objects("Services")) {
+            if (service.has("Findings")) {
+                verdicts.put(
+                        service.text("Name"),
+                        new ServiceVerdict(
+                                service.objects("Findings").stream()
+                                        .map(ClusterOverview::decodeFinding)
+                                        .toList()));
+            }
+        }
+        return verdicts;
+    }
+
+    private static ServiceVerdict.Finding decodeFinding(JsonObject finding) {
+        return new ServiceVerdict.Finding(
+                ServiceCause.parse(finding.text("Cause")), finding.text("Detail"));
     }
 }

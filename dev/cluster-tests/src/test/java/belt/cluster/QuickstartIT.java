@@ -109,7 +109,7 @@ class QuickstartIT extends SharedCluster {
                 .contains("broken is not running: ")
                 .contains("3 attempts on ")
                 .contains("log: no database")
-                .contains("try:  belt why broken");
+                .contains("try:  belt logs broken");
         operator.belt("service", "rm", "-y", "broken").succeeds();
     }
 

@@ -31,7 +31,8 @@ public final class ApplicationsWiring {
     }
 
     public Convergence convergence() {
-        return new Convergence(access.apis(), access.polling(), context.environment().clock());
+        return new Convergence(
+                access.apis(), access.polling(), context.environment().clock(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {

@@ -75,6 +75,7 @@ public final class DiagnosisWiring {
                 new DiagnosisWiring(silent).examination(apis),
                 context.environment().clock(),
                 context.limits(),
-                access.apis().manager().client().system().overview());
+                BoardFeed.read(
+                        access.apis().manager().client(), context.environment().clock().instant()));
     }
 }

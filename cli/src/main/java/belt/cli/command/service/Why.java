@@ -8,6 +8,8 @@ import belt.cli.output.Out;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.NodeVerdict;
+import belt.core.Words;
+import belt.model.health.ServiceVerdict;
 import belt.operations.diagnosis.why.Explainer;
 import belt.operations.diagnosis.why.Explanation;
 import java.util.LinkedHashMap;
@@ -98,6 +100,10 @@ final class Why implements Command {
         data.put("of", why.kind());
         data.put("name", why.name());
         data.put("state", why.state());
+        if (why.verdict() instanceof ServiceVerdict verdict) {
+            data.put("verdict", Words.lower(verdict.state()));
+            data.put("cause", verdict.cause().id());
+        }
         data.put("reasons", why.reasons());
         data.put(
                 "nodes",

@@ -17,10 +17,13 @@ import belt.model.NodeState;
 import belt.model.Reachability;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import belt.operations.diagnosis.dashboard.Board;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,7 +68,15 @@ class FrameTest {
                         "n4",
                         Map.of("name", "web4", "state.old", "ready", "state.new", "down"),
                         JsonObject.empty());
-        var overview = new ClusterOverview(nodes, List.of(services), samples);
+        var verdicts = new HashMap<String, ServiceVerdict>();
+        for (Service service : services) {
+            if (service.trouble() instanceof Trouble trouble) {
+                var finding = new ServiceVerdict.Finding(ServiceCause.CRASH_LOOP, trouble.error());
+                verdicts.put(service.name(), new ServiceVerdict(List.of(finding)));
+            }
+        }
+        var overview =
+                new ClusterOverview(nodes, List.of(services), samples).withVerdicts(verdicts);
         return new Board("shop", 1, NOON, overview, List.of(event), null, "");
     }
 
@@ -89,8 +100,8 @@ class FrameTest {
                         "[1 overview]  2 nodes   3 services   4 paths   5 events   6 routes   7 volumes",
                         "✗ node web4 is down: heartbeat failure",
                         "  try: belt doctor web4",
-                        "✗ api: 3 of 6 tasks running: api.2 on web4: task: non-zero exit (1)",
-                        "  try: belt why api",
+                        "✗ api: 3 of 6 tasks running: it keeps restarting: task: non-zero exit (1)",
+                        "  try: belt logs api",
                         "",
                         "rack=a  ■■■ 3",
                         "rack=b  ■✗ 2, 1 down",
@@ -173,7 +184,8 @@ class FrameTest {
                                         "",
                                         "no backup",
                                         "",
-                                        NOON)));
+                                        NOON)),
+                        Map.of());
         var board = new Board("shop", 1, NOON, overview, List.of(), null, "");
         assertThat(lines(board, Page.OVERVIEW, 80, 24)).contains("✗ no proxy", "✗ no backup");
         assertThat(lines(board, Page.ROUTES, 80, 24))

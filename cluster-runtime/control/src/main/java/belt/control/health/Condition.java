@@ -3,6 +3,7 @@ package belt.control.health;
 import belt.core.ShellWords;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,6 +35,10 @@ record Condition(
     static Condition of(ProblemKind kind, String subject, String owner, String message) {
         return new Condition(
                 kind, subject, owner, message, "belt why " + ShellWords.quote(owner), NORMAL, 0);
+    }
+
+    static Condition of(ProblemKind kind, String service, ServiceCause cause, String message) {
+        return new Condition(kind, service, service, message, cause.remedy(service), NORMAL, 0);
     }
 
     Condition withCommand(String other) {

@@ -6,9 +6,12 @@ import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
+import belt.model.ServiceId;
 import belt.model.health.ClusterProblem;
 import belt.model.health.NodeWarning;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceFacts;
+import belt.model.health.ServiceVerdict;
 import belt.model.route.Route;
 import belt.model.state.GroupPolicy;
 import belt.store.Change;
@@ -45,6 +48,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final TaskIndex tasks = new TaskIndex();
     private final ProblemTracker tracker = new ProblemTracker();
     private final Map<NodeId, List<NodeWarning>> warnings = new ConcurrentHashMap<>();
+    private final Map<ServiceId, ServiceVerdict> verdicts = new HashMap<>();
     private final Watch watch;
 
     /// @param managers the members of the Raft group, each with whether it is reachable
@@ -147,6 +151,11 @@ public final class HealthMonitor implements AutoCloseable {
         return tracker.update(found, now);
     }
 
+    /// The verdicts behind the latest {@link #problems}. Suspended services and one-off jobs have none.
+    public synchronized Map<ServiceId, ServiceVerdict> verdicts() {
+        return Map.copyOf(verdicts);
+    }
+
     private void checkNodes(
             View view, Map<NodeId, Boolean> reachable, Instant now, Consumer<Condition> found) {
         warnings.keySet().removeIf(id -> view.node(id).isEmpty());
@@ -166,6 +175,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void checkServices(View view, Instant now, Consumer<Condition> found) {
         tasks.refresh(view);
+        verdicts.clear();
         var services =
                 new ServiceRules(view, tasks, new BackendFailures(view, warnings), now, found);
         Optional<Duration> proxyOutage = services.findProxyOutage();
@@ -177,11 +187,17 @@ public final class HealthMonitor implements AutoCloseable {
                     && (restore.suspendsTasks(service) || restore.suspendsSchedule(service))) {
                 continue;
             }
-            if (service.spec().job()) {
-                jobs.check(service);
+            if (service.spec().job() && JobRules.isOneOff(service)) {
                 continue;
             }
-            services.check(service);
+            ServiceFacts facts = tasks.facts(view, service, now);
+            ServiceVerdict verdict = facts.verdict(now);
+            verdicts.put(service.id(), verdict);
+            if (service.spec().job()) {
+                jobs.check(service, verdict);
+                continue;
+            }
+            services.check(service, facts, verdict);
             for (Route route : service.spec().routes()) {
                 services.checkRoute(service, route, proxyOutage);
                 if (route.https()) {

@@ -8,6 +8,9 @@ import belt.model.backup.BackupStatus;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
+import belt.model.health.SlotFailures;
 import belt.model.schedule.Schedule;
 import belt.store.View;
 import java.time.Duration;
@@ -17,36 +20,39 @@ import java.util.function.Consumer;
 
 /// The conditions of jobs, including volume backups.
 record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> found) {
-    void check(Service job) {
-        // The command that starts such a job reports its result.
-        if (job.spec().labels().containsKey(ServiceSpec.ONE_OFF_LABEL)
-                || RepositoryRequest.isJob(job.spec())) {
-            return;
-        }
+    void check(Service job, ServiceVerdict verdict) {
         job.spec()
                 .backup()
-                .ifPresentOrElse(settings -> checkBackup(job, settings), () -> checkJob(job));
+                .ifPresentOrElse(
+                        settings -> checkBackup(job, verdict, settings),
+                        () -> checkJob(job, verdict));
     }
 
-    private void checkJob(Service job) {
+    /// The command that starts such a job reports its result.
+    static boolean isOneOff(Service job) {
+        return job.spec().labels().containsKey(ServiceSpec.ONE_OFF_LABEL)
+                || RepositoryRequest.isJob(job.spec());
+    }
+
+    private void checkJob(Service job, ServiceVerdict verdict) {
         String name = job.spec().name();
-        findFailure(job)
+        findFailure(verdict)
                 .ifPresent(failure ->
                         found.accept(
                                 Condition.of(
                                                 ProblemKind.JOB_FAILED,
                                                 name,
-                                                name,
-                                                "job " + name + " failed: " + failure.error())
+                                                failure.cause(),
+                                                failure.text("job " + name))
                                         .after(Condition.BRIEF)));
         // A run may take until the next one is due.
-        findBlocked(job)
+        findBlocked(verdict)
                 .or(() ->
                         job.spec()
                                 .schedule()
                                 .filter(_ ->
                                         tasks.counts(view, job).live() > 0
-                                                && findFailure(job).isEmpty())
+                                                && findFailure(verdict).isEmpty())
                                 .flatMap(schedule ->
                                         Optional.of(
                                                         schedule.after(
@@ -66,7 +72,7 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                                         "job " + name + reason)));
     }
 
-    private void checkBackup(Service job, BackupSettings settings) {
+    private void checkBackup(Service job, ServiceVerdict verdict, BackupSettings settings) {
         String volume = settings.volume();
         String name = job.spec().name();
         if (view.claim(volume).isEmpty()) {
@@ -90,13 +96,16 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                                 Optional.ofNullable(status.failure())
                                         .map(BackupEvent.Failed::error)
                                         .or(() ->
-                                                findFailure(job)
+                                                findFailure(verdict)
                                                         .filter(each ->
-                                                                each.last()
-                                                                        .status()
-                                                                        .at()
-                                                                        .isAfter(lastGood))
-                                                        .map(TaskHistory.Failures::error))
+                                                                each.failures()
+                                                                                instanceof
+                                                                                SlotFailures slot
+                                                                        && slot.last()
+                                                                                .status()
+                                                                                .at()
+                                                                                .isAfter(lastGood))
+                                                        .map(ServiceVerdict.Finding::detail))
                                         .map(error ->
                                                 "the last backup of "
                                                         + volume
@@ -107,7 +116,7 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                     Condition.of(ProblemKind.BACKUP_FAILED, volume, name, failure.get())
                             .after(Duration.ZERO));
         }
-        findBlocked(job)
+        findBlocked(verdict)
                 .or(() ->
                         job.spec()
                                 .schedule()
@@ -124,19 +133,13 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
     }
 
     /// A failure counts once it is final, or when the retries fail too.
-    private Optional<TaskHistory.Failures> findFailure(Service job) {
-        boolean ended = tasks.counts(view, job).live() == 0;
-        return tasks.history(job).failures().stream()
-                .filter(each ->
-                        ended || each.persist() || each.last().jobIteration() < job.jobIteration())
-                .findFirst();
+    private static Optional<ServiceVerdict.Finding> findFailure(ServiceVerdict verdict) {
+        return verdict.find(ServiceCause.JOB_FAILED::equals)
+                .or(() -> ServiceRules.findLastingLoop(verdict));
     }
 
-    private Optional<String> findBlocked(Service job) {
-        TaskIndex.Counts counts = tasks.counts(view, job);
-        return counts.pending() > 0 && counts.pending() == counts.live()
-                ? Optional.of(" cannot start: " + tasks.history(job).pendingReason())
-                : Optional.empty();
+    private static Optional<String> findBlocked(ServiceVerdict verdict) {
+        return verdict.find(ServiceCause.UNSCHEDULABLE::equals).map(each -> each.text(""));
     }
 
     private boolean isLate(Instant due) {

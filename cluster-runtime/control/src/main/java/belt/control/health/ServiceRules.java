@@ -3,9 +3,12 @@ package belt.control.health;
 import belt.model.Healthcheck;
 import belt.model.Service;
 import belt.model.TaskState;
-import belt.model.UpdateStatus;
 import belt.model.VolumeClaim;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceFacts;
+import belt.model.health.ServiceVerdict;
+import belt.model.health.SlotFailures;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.state.GroupStatus;
@@ -16,75 +19,65 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The conditions of long-running services and their routes.
+/// Maps the verdict on a long-running service to alert conditions, and checks its routes.
 record ServiceRules(
         View view,
         TaskIndex tasks,
         BackendFailures failures,
         Instant now,
         Consumer<Condition> found) {
-    void check(Service service) {
+    void check(Service service, ServiceFacts facts, ServiceVerdict verdict) {
         String name = service.spec().name();
-        TaskHistory history = tasks.history(service);
-        TaskIndex.Counts counts = tasks.counts(view, service);
-        long replicas = service.spec().replicas();
-        long desired =
-                service.spec().global()
-                        ? counts.live() + history.unreplaced(view, service)
-                        : replicas - history.finished(replicas);
-        if (counts.running() < desired) {
+        String subject = "service " + name;
+        ServiceFacts.Counts counts = facts.counts();
+        if (facts.isBelowReplicas()) {
+            String message =
+                    "%s is running %s of %s replicas: %s"
+                            .formatted(subject, counts.running(), facts.desired(), verdict.text());
             found.accept(
-                    Condition.of(
-                                    ProblemKind.SERVICE_BELOW_REPLICAS,
-                                    name,
-                                    name,
-                                    "service "
-                                            + name
-                                            + " is running "
-                                            + counts.running()
-                                            + " of "
-                                            + desired
-                                            + " replicas"
-                                            + (counts.pending() > 0
-                                                    ? ": " + history.pendingReason()
-                                                    : ""))
+                    Condition.of(ProblemKind.SERVICE_BELOW_REPLICAS, name, verdict.cause(), message)
                             .after(
                                     threshold(
                                             service,
-                                            counts.running() + counts.starting() >= desired))
-                            .withProgress(history.starts()));
+                                            counts.running() + counts.starting()
+                                                    >= facts.desired()))
+                            .withProgress(tasks.history(service).starts()));
         }
-        history.findCrashLoop(view, service, now)
-                .filter(_ -> desired > 0)
-                .ifPresent(loop ->
-                        found.accept(
-                                Condition.of(
-                                                ProblemKind.SERVICE_CRASH_LOOP,
-                                                name,
-                                                name,
-                                                "service "
-                                                        + name
-                                                        + " keeps restarting: "
-                                                        + loop.error())
-                                        .after(Duration.ZERO)));
-        UpdateStatus update = service.updateStatus();
-        if (update != null && update.isPaused()) {
-            found.accept(
-                    Condition.of(
-                            ProblemKind.UPDATE_PAUSED,
-                            name,
-                            name,
-                            "service " + name + ": " + update.message()));
-        }
+        findLastingLoop(verdict)
+                .map(loop ->
+                        Condition.of(
+                                        ProblemKind.SERVICE_CRASH_LOOP,
+                                        name,
+                                        loop.cause(),
+                                        loop.text(subject))
+                                .after(Duration.ZERO))
+                .ifPresent(found);
+        verdict.find(ServiceCause::isPausedUpdate)
+                .map(paused ->
+                        Condition.of(
+                                ProblemKind.UPDATE_PAUSED,
+                                name,
+                                paused.cause(),
+                                subject + ": " + paused.detail()))
+                .ifPresent(found);
+    }
+
+    /// A few quick failures do not need an alert: the application may be waiting for its database.
+    static Optional<ServiceVerdict.Finding> findLastingLoop(ServiceVerdict verdict) {
+        return verdict.find(ServiceCause::isLoop)
+                .filter(loop ->
+                        loop.failures() instanceof SlotFailures slot
+                                && slot.span().compareTo(Condition.NORMAL) >= 0);
     }
 
     /// @param proxyOutage the result of {@link #findProxyOutage}
     void checkRoute(Service service, Route route, Optional<Duration> proxyOutage) {
         String name = service.spec().name();
-        TaskIndex.Counts backends = tasks.counts(view, service);
+        ServiceFacts.Counts backends = tasks.counts(view, service);
+        // Only the proxy can tell whether a task on a down node still responds.
         if (backends.running() == 0
                 && route.redirect().isEmpty()
-                && (proxyOutage.isPresent() || !hasStrandedTask(service))) {
+                && (proxyOutage.isPresent() || backends.stranded() == 0)) {
             found.accept(
                     Condition.of(
                                     ProblemKind.ROUTE_NO_BACKEND,
@@ -138,17 +131,8 @@ record ServiceRules(
                                 : Condition.BRIEF);
     }
 
-    /// For a service without running tasks on live nodes. Only the proxy can tell whether a task on a down node still responds.
-    private boolean hasStrandedTask(Service service) {
-        return view.countOf(service.id(), TaskState.RUNNING) > 0
-                && view.tasksOf(service.id()).stream()
-                        .anyMatch(task ->
-                                task.state() == TaskState.RUNNING
-                                        && task.desired() == TaskState.RUNNING);
-    }
-
     private boolean isCrashLooping(Service service) {
-        return tasks.history(service).findCrashLoop(view, service, now).isPresent();
+        return findLastingLoop(tasks.facts(view, service, now).verdict(now)).isPresent();
     }
 
     /// Missing tasks get more time while they start, their volume moves, or the autoscaler changes machines.

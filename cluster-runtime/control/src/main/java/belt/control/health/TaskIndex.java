@@ -8,12 +8,19 @@ import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.model.TaskState;
+import belt.model.health.ServiceFacts;
+import belt.model.health.ServiceFacts.Counts;
+import belt.model.health.SlotFailures;
+import belt.model.health.TaskHistory;
+import belt.model.placement.Constraints;
 import belt.store.Change;
 import belt.store.View;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Answers questions about the tasks of a service from the store's counters and from changes, without reading all tasks. Not thread-safe.
@@ -25,22 +32,7 @@ final class TaskIndex {
                     TaskState.PREPARING,
                     TaskState.READY,
                     TaskState.STARTING);
-    private static final List<TaskState> ENDED =
-            List.of(TaskState.COMPLETE, TaskState.FAILED, TaskState.REJECTED);
-
-    /// Tasks on nodes that are down are not counted.
-    record Counts(long pending, long starting, long running) {
-        private static final Counts NONE = new Counts(0, 0, 0);
-
-        long live() {
-            return pending + starting + running;
-        }
-
-        private Counts plus(Counts other) {
-            return new Counts(
-                    pending + other.pending, starting + other.starting, running + other.running);
-        }
-    }
+    private static final Counts NONE = new Counts(0, 0, 0, 0);
 
     private final Map<ServiceId, TaskHistory> histories = new HashMap<>();
 
@@ -56,23 +48,25 @@ final class TaskIndex {
         lostByNode.clear();
         lostChanged = true;
         for (Service service : view.services()) {
-            if (count(view, service, ENDED) + view.countOf(service.id(), TaskState.PENDING) > 0) {
-                // Live tasks matter only where a slot can stay empty. Sorting all others would
-                // delay a new leader.
+            if (count(view, service, TaskHistory.ENDED)
+                            + view.countOf(service.id(), TaskState.PENDING)
+                    > 0) {
+                // The order of live tasks matters only where a slot can finish. Sorting all others
+                // would delay a new leader.
                 boolean all =
-                        service.spec().global()
-                                || (service.spec().task().restart().conditionOrDefault()
-                                                != RestartCondition.ANY
-                                        && view.countOf(service.id(), TaskState.COMPLETE) > 0);
+                        service.spec().task().restart().conditionOrDefault() != RestartCondition.ANY
+                                && view.countOf(service.id(), TaskState.COMPLETE) > 0;
+                TaskHistory history = history(service);
                 view.tasksOf(service.id()).stream()
                         .filter(task ->
                                 all
                                         || task.state() == TaskState.PENDING
-                                        || ENDED.contains(task.state()))
+                                        || TaskHistory.ENDED.contains(task.state()))
                         .sorted(
                                 Comparator.comparingLong(task ->
                                         task.number() == 0 ? Long.MAX_VALUE : task.number()))
-                        .forEach(task -> history(service).add(service, task));
+                        .forEach(task -> history.add(service.spec(), task));
+                view.tasksOf(service.id()).forEach(task -> history.follow(service.spec(), task));
             }
         }
     }
@@ -83,9 +77,15 @@ final class TaskIndex {
                 if (before != null && before.nodeId() != null) {
                     lostChanged |= lostByNode.remove(before.nodeId()) != null;
                 }
-                if (after != null && isNews(before, after)) {
+                if (after != null) {
                     view.service(after.serviceId())
-                            .ifPresent(service -> history(service).add(service, after));
+                            .ifPresent(service -> {
+                                if (isNews(before, after)) {
+                                    history(service).add(service.spec(), after);
+                                } else {
+                                    history(service).follow(service.spec(), after);
+                                }
+                            });
                 }
             }
             case Change.OfNode(var before, _) when before != null ->
@@ -119,7 +119,7 @@ final class TaskIndex {
                     .values()
                     .forEach(each ->
                             each.forEach((service, counts) ->
-                                    lost.merge(service, counts, Counts::plus)));
+                                    lost.merge(service, counts, TaskIndex::sum)));
         }
     }
 
@@ -135,19 +135,74 @@ final class TaskIndex {
                         new Counts(
                                 task.state() == TaskState.PENDING ? 1 : 0,
                                 STARTING.contains(task.state()) ? 1 : 0,
-                                task.state() == TaskState.RUNNING ? 1 : 0),
-                        Counts::plus);
+                                task.state() == TaskState.RUNNING ? 1 : 0,
+                                task.state() == TaskState.RUNNING
+                                                && task.desired() == TaskState.RUNNING
+                                        ? 1
+                                        : 0),
+                        TaskIndex::sum);
             }
         }
         return counts;
     }
 
     Counts counts(View view, Service service) {
-        Counts silent = lost.getOrDefault(service.id(), Counts.NONE);
+        Counts silent = lost.getOrDefault(service.id(), NONE);
         return new Counts(
                 view.countOf(service.id(), TaskState.PENDING) - silent.pending(),
                 count(view, service, STARTING) - silent.starting(),
-                view.countOf(service.id(), TaskState.RUNNING) - silent.running());
+                view.countOf(service.id(), TaskState.RUNNING) - silent.running(),
+                silent.stranded());
+    }
+
+    ServiceFacts facts(View view, Service service, Instant now) {
+        TaskHistory history = history(service);
+        Counts counts = counts(view, service);
+        List<SlotFailures> failures =
+                history.failures(service.spec(), now, task -> isObsolete(view, service, task));
+        long replicas = service.spec().replicas();
+        return new ServiceFacts(
+                service.spec(),
+                service.jobIteration(),
+                service.updateStatus(),
+                service.spec().global()
+                        ? counts.live() + unreplaced(view, service, failures)
+                        : replicas - history.finished(replicas),
+                counts,
+                history.pendingReason(counts.pending()),
+                failures);
+    }
+
+    private static boolean isObsolete(View view, Service service, Task task) {
+        return (service.spec().global() && findNode(view, task).isEmpty())
+                || (task.specVersion() != service.specVersion()
+                        && view.spec(service.id(), task.specVersion())
+                                .filter(spec -> spec.task().equals(service.spec().task()))
+                                .isEmpty());
+    }
+
+    /// The number of eligible nodes on which the task of a global service has failed and has no replacement.
+    private static long unreplaced(View view, Service service, List<SlotFailures> failures) {
+        var constraints = Constraints.parseStored(service.spec().constraints());
+        return failures.stream()
+                .filter(slot ->
+                        slot.replacement() == SlotFailures.Replacement.NONE
+                                && slot.last().state() != TaskState.COMPLETE)
+                .flatMap(slot -> findNode(view, slot.last()).stream())
+                .filter(node -> node.usable() && Constraints.allMatch(constraints, node))
+                .count();
+    }
+
+    private static Optional<Node> findNode(View view, Task task) {
+        return Optional.ofNullable(task.nodeId()).flatMap(view::node);
+    }
+
+    private static Counts sum(Counts a, Counts b) {
+        return new Counts(
+                a.pending() + b.pending(),
+                a.starting() + b.starting(),
+                a.running() + b.running(),
+                a.stranded() + b.stranded());
     }
 
     private static long count(View view, Service service, List<TaskState> states) {

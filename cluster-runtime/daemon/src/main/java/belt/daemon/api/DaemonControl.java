@@ -50,6 +50,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
+import belt.model.health.ServiceVerdict;
 import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
@@ -187,6 +188,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public List<ClusterProblem> problems() {
         return role.leader().map(leader -> leader.health().problems()).orElse(List.of());
+    }
+
+    @Override
+    public Map<ServiceId, ServiceVerdict> verdicts() {
+        return role.leader().map(leader -> leader.health().verdicts()).orElse(Map.of());
     }
 
     @Override

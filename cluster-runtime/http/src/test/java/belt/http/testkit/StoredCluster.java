@@ -174,6 +174,7 @@ public final class StoredCluster implements LocalNode {
                                 switch (method.getName()) {
                                     case "managers" -> Map.of(nodes.getFirst(), true);
                                     case "problems" -> List.of();
+                                    case "verdicts" -> Map.of();
                                     case "isUpToDate" ->
                                             DirtyCheck.upToDate(
                                                     (View) given[0],

@@ -1,36 +1,33 @@
 package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
-import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
-import belt.model.NodeState;
-import belt.model.RestartCondition;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.UpdateConfig;
 import belt.model.UpdateStatus;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.machines.machine.StoredGroups;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -47,35 +44,20 @@ public final class Convergence {
     private static final Set<TaskState> STARTED =
             Set.of(TaskState.STARTING, TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
 
-    /// The progress of a service.
-    ///
-    /// @param error why a task does not run; empty if no task reports an error
-    /// @param since when the youngest running task began to run
-    /// @param ended how many have ended with 0 and are not to be restarted
-    private record Count(long running, long ended, long wanted, String error, Instant since) {
-        boolean complete() {
-            return wanted >= 0 && running + ended == wanted;
-        }
-
-        String text() {
-            return running
-                    + " of "
-                    + Math.max(0, wanted)
-                    + " tasks running"
-                    + (ended == 0 ? "" : ", " + ended + " completed")
-                    + (error.isEmpty() ? "" : " (" + error + ")");
-        }
-    }
+    /// The longest time for which the running tasks of a service in a crash loop are watched for another failure.
+    private static final Duration LOOP_MONITOR = Duration.ofSeconds(30);
 
     private final Polling polling;
     private final InstantSource clock;
     private final Apis apis;
+    private final Reporter out;
 
     /// @param apis finds a manager for every poll: the previous one may be gone
-    public Convergence(Apis apis, Polling polling, InstantSource clock) {
+    public Convergence(Apis apis, Polling polling, InstantSource clock, Reporter out) {
         this.polling = polling;
         this.clock = clock;
         this.apis = apis;
+        this.out = out;
     }
 
     /// Waits for services, all at once.
@@ -107,11 +89,10 @@ public final class Convergence {
                     return waits.isEmpty();
                 });
         if (!converged) {
-            waits.forEach(wait -> progress.failed(wait.name, wait.last.text()));
+            waits.forEach(wait -> progress.failed(wait.name, wait.last));
             Wait first = waits.getFirst();
             throw new BeltException.StillRunning(
-                            CoreProblem.DEADLINE,
-                            first.name + " has not converged: " + first.last.text())
+                            CoreProblem.DEADLINE, first.name + " has not converged: " + first.last)
                     .withDetail("the operation continues in the background")
                     .withRemedy("belt service ps " + first.name);
         }
@@ -176,17 +157,18 @@ public final class Convergence {
                 () -> {
                     ServicePoll poll = poll(List.of(job));
                     ServiceSummary now = poll.services().getFirst();
-                    return wait.isDone(
-                            poll.client(), now, JobRun.of(now, poll.tasks()), Progress.NONE);
+                    return wait.isDone(poll, now, Progress.NONE);
                 });
     }
 
-    /// Waits until the containers of these services have started.
+    /// Waits until the containers of these services have started. If nothing was changed, a crash loop is an error; otherwise the change may
+    /// still fix it, and it is a warning.
     ///
     /// @param changed those that were just created or updated
     public void awaitUp(Collection<String> services, Collection<String> changed)
             throws InterruptedException {
         var pending = new LinkedHashSet<>(services);
+        var looping = new LinkedHashSet<String>();
         List<String> unchanged = services.stream().filter(each -> !changed.contains(each)).toList();
         polling.require(
                 "a manager responds",
@@ -194,9 +176,18 @@ public final class Convergence {
                 () -> {
                     ServicePoll poll = poll(unchanged);
                     for (ServiceSummary service : poll.services()) {
-                        if (isUp(poll, service)
-                                || new Wait(service.name(), Instant.MAX)
-                                        .isOver(poll, service, Progress.NONE)) {
+                        ServiceVerdict verdict =
+                                service.isJob()
+                                        ? ServiceVerdict.HEALTHY
+                                        : poll.tasksOf(service).verdict(clock.instant());
+                        if (changed.isEmpty() && verdict.find(ServiceCause::isLoop).isPresent()) {
+                            looping.add(service.name());
+                            pending.remove(service.name());
+                        } else if (isUp(poll, service)) {
+                            warnIfFailing(service.name(), verdict);
+                            pending.remove(service.name());
+                        } else if (new Wait(service.name(), Instant.MAX)
+                                .isOver(poll, service, Progress.NONE)) {
                             pending.remove(service.name());
                         }
                     }
@@ -206,6 +197,17 @@ public final class Convergence {
             await(
                     new Dependency(service, Dependency.Condition.SERVICE_UP, true),
                     changed.contains(service));
+        }
+        if (!looping.isEmpty()) {
+            out.say("waiting for " + String.join(", ", looping) + " to stop restarting");
+            await(List.copyOf(looping), Progress.NONE, true);
+        }
+    }
+
+    private void warnIfFailing(String service, ServiceVerdict verdict) {
+        if (verdict.isFailing()) {
+            out.warnOnce(
+                    service + ": " + verdict.text() + "; see " + verdict.cause().remedy(service));
         }
     }
 
@@ -218,13 +220,14 @@ public final class Convergence {
 
         private final Instant begun;
         private final Stability stable = new Stability();
-        private final StallDetector stalls = new StallDetector();
+        private final Stability stableInLoop = new Stability();
+        private final ServiceWatch watch = new ServiceWatch();
         private String name;
 
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
 
-        private Count last = new Count(0, 0, -1, "", Instant.MAX);
+        private String last = "no manager has responded";
 
         /// When the controller of groups was last seen at work, or first looked for.
         private @Nullable Instant controllerSeen;
@@ -237,10 +240,7 @@ public final class Convergence {
         }
 
         boolean isOver(ServicePoll poll, ServiceSummary now, Progress progress) {
-            ClusterClient client = poll.client();
             name = now.name();
-            TaskSummary.Sample sample = poll.tasks().sample(now);
-            List<TaskSummary> tasks = sample.tasks();
             Optional<String> next = JobRun.findNext(now);
             if (next.isPresent()) {
                 if (begun.equals(Instant.MIN)) {
@@ -249,68 +249,81 @@ public final class Convergence {
                 return true;
             }
             if (now.isJob()) {
-                checkUpdate(client, now);
-                return isDone(client, now, JobRun.of(now, poll.tasks()), progress);
+                return isDone(poll, now, progress);
             }
-            last = count(poll, now, sample);
+            ServiceTasks tasks = poll.tasksOf(now);
+            ServiceVerdict verdict = watch.observe(tasks, clock.instant());
+            boolean hasError = verdict.isFailing() || verdict.cause() == ServiceCause.RESTARTING;
+            last = tasks.text() + (hasError ? " (" + verdict.text() + ")" : "");
             // an update that had paused before is no failure once all tasks run as the spec says
             pausedBefore &= hasUpdateState(now, UpdateStatus.State.PAUSED);
-            if (!pausedBefore || !last.complete()) {
-                checkUpdate(client, now);
+            if (verdict.cause().isPausedUpdate() && (!pausedBefore || !tasks.isComplete())) {
+                throw Stalled.paused(poll.client(), now, verdict.cause());
             }
-            boolean complete = last.complete() && !isUpdating(now);
-            if (complete && !last.since().plus(monitor(now)).isAfter(begun)) {
-                return true;
-            }
-            if (stable.holds(complete, monitor(now))) {
-                progress.done(name, "converged: " + last.text());
+            boolean complete = tasks.isComplete() && !isUpdating(now);
+            boolean stableBefore =
+                    complete && !tasks.runningSince().plus(monitor(now)).isAfter(begun);
+            boolean stableNow = stable.holds(complete, monitor(now));
+            // A dependency only has to be running: the service that waits for it may be the fix.
+            boolean looping =
+                    !stableInLoop.holds(complete, LOOP_MONITOR)
+                            && !begun.equals(Instant.MAX)
+                            && verdict.find(ServiceCause::isLoop).isPresent();
+            if (!looping && (stableBefore || stableNow)) {
+                if (!stableBefore) {
+                    progress.done(name, "converged: " + tasks.text());
+                }
+                warnIfFailing(name, verdict);
                 return true;
             }
             progress.state(
                     name,
                     complete
                             ? "verifying that the tasks are stable"
-                            : (isUpdating(now) ? "updating: " : "") + last.text());
-            if (!complete) {
-                endIfStalled(client, now, tasks, progress);
-            }
+                            : (isUpdating(now) ? "updating: " : "") + last);
+            endIfFailing(poll, tasks, verdict, progress);
             return false;
         }
 
-        private boolean isDone(
-                ClusterClient client, ServiceSummary now, JobRun run, Progress progress) {
-            last = new Count(run.completed(), 0, run.wanted(), run.error(), Instant.MAX);
+        private boolean isDone(ServicePoll poll, ServiceSummary now, Progress progress) {
+            JobRun run = JobRun.of(now, poll.tasks());
+            var tasks =
+                    ServiceTasks.of(
+                            now,
+                            new TaskSummary.Sample(run.open(), poll.tasks().sample(now).omitted()));
+            ServiceVerdict verdict = watch.observe(tasks, clock.instant());
+            last = run.text();
+            if (verdict.cause().isPausedUpdate()) {
+                throw Stalled.paused(poll.client(), now, verdict.cause());
+            }
             if (run.complete()) {
-                progress.done(name, run.text());
+                progress.done(name, last);
                 return true;
             }
             if (run.failed() && now.spec().task().restart().isNever()) {
                 progress.failed(name, run.error());
                 throw Stalled.problem(
-                        client, name, new StallDetector.Stall(run.error(), run.open()));
+                        poll.client(),
+                        name,
+                        new ServiceVerdict.Finding(ServiceCause.JOB_FAILED, run.error()),
+                        run.open());
             }
-            progress.state(name, run.text());
-            endIfStalled(client, now, run.open(), progress);
+            progress.state(name, last);
+            endIfFailing(poll, tasks, verdict, progress);
             return false;
         }
 
-        private void endIfStalled(
-                ClusterClient client,
-                ServiceSummary now,
-                List<TaskSummary> tasks,
-                Progress progress) {
-            stalls.look(tasks, now.spec().task().restart().delayOrDefault(), clock.instant())
-                    // a new leader places no task on nodes that have not found it yet
-                    .filter(stall ->
-                            !stall.attempts().isEmpty()
-                                    || client.nodes().list().stream()
-                                            .noneMatch(node ->
-                                                    node.state() == NodeState.UNKNOWN
-                                                            && !node.waits()))
-                    .filter(stall -> !stall.attempts().isEmpty() || !machinesMayCome(client))
-                    .ifPresent(stall -> {
-                        progress.failed(name, stall.reason());
-                        throw Stalled.problem(client, name, stall);
+        private void endIfFailing(
+                ServicePoll poll, ServiceTasks tasks, ServiceVerdict verdict, Progress progress) {
+            watch.findLasting(tasks, verdict, clock.instant())
+                    .filter(finding ->
+                            finding.failures() != null
+                                    || !(ServiceTasks.awaitsNodes(poll.nodes())
+                                            || machinesMayCome(poll.client())))
+                    .ifPresent(finding -> {
+                        progress.failed(name, finding.text("it"));
+                        throw Stalled.problem(
+                                poll.client(), name, finding, watch.attempts(finding));
                     });
         }
 
@@ -348,9 +361,15 @@ public final class Convergence {
 
     /// An update with settings of its own has to finish, because it may still be rolled back.
     private static boolean isUp(ServicePoll poll, ServiceSummary service) {
-        return service.spec().replicated()
-                && (service.spec().update() == null || !isUpdating(service))
-                && startedSlots(service.spec(), poll.tasks().sample(service))
+        if (service.isJob()
+                || (isUpdating(service)
+                        && (service.spec().update() != null || service.spec().global()))) {
+            return false;
+        }
+        return service.spec().global()
+                ? service.updateStatus().filter(UpdateStatus::isPaused).isEmpty()
+                        && poll.tasksOf(service).haveAllStarted()
+                : startedSlots(service.spec(), poll.tasks().sample(service))
                         >= service.spec().replicas();
     }
 
@@ -391,121 +410,5 @@ public final class Convergence {
     public static boolean isUpdating(ServiceSummary service) {
         return hasUpdateState(
                 service, UpdateStatus.State.UPDATING, UpdateStatus.State.ROLLBACK_STARTED);
-    }
-
-    private static void checkUpdate(ClusterClient client, ServiceSummary service) {
-        if (hasUpdateState(
-                service, UpdateStatus.State.PAUSED, UpdateStatus.State.ROLLBACK_PAUSED)) {
-            String what =
-                    hasUpdateState(service, UpdateStatus.State.PAUSED) ? "update" : "rollback";
-            var problem =
-                    new BeltException.OperationFailed(
-                            ServiceProblem.UPDATE_PAUSED,
-                            "the "
-                                    + what
-                                    + " of "
-                                    + service.name()
-                                    + " is paused: "
-                                    + service.updateStatus().orElseThrow().message());
-            if (service.updateStatus().flatMap(UpdateStatus::findPullFailure).isPresent()) {
-                throw problem.withDetail(
-                                "the old tasks keep running; correct the image or the login, and deploy again")
-                        .withRemedy("belt help images");
-            }
-            if (service.updateStatus().flatMap(UpdateStatus::findVolumeConflict).isPresent()) {
-                throw problem.withDetail(
-                                "the old tasks keep running; stop that container, and deploy again")
-                        .withRemedy("belt help " + ServiceProblem.FOREIGN_WRITER.id());
-            }
-            Stalled.lastFailure(client, service).ifPresent(problem::withDetail);
-            throw problem.withRemedy("belt service ps " + service.name());
-        }
-    }
-
-    private static Count count(
-            ServicePoll poll, ServiceSummary service, TaskSummary.Sample sample) {
-        Set<String> usable =
-                poll.nodes().all().stream()
-                        .filter(node -> node.state() != NodeState.DOWN)
-                        .map(NodeSummary::id)
-                        .collect(Collectors.toSet());
-        var bySlot = new HashMap<String, TaskSummary>();
-        for (TaskSummary task : sample.tasks()) {
-            String slot = TaskName.slotOf(task);
-            bySlot.merge(slot, task, Convergence::present);
-        }
-        List<TaskSummary> running =
-                bySlot.values().stream()
-                        .filter(task ->
-                                usable.contains(task.nodeId())
-                                        && !task.desired().terminal()
-                                        && task.running())
-                        .toList();
-        String error =
-                bySlot.values().stream()
-                        .map(task -> task.status().error())
-                        .filter(text -> !text.isEmpty())
-                        .findFirst()
-                        .orElse("");
-        Instant since =
-                running.stream()
-                        .map(task -> task.status().at())
-                        .max(Comparator.naturalOrder())
-                        .orElse(Instant.EPOCH);
-        boolean mayEnd =
-                service.spec().task().restart().conditionOrDefault() != RestartCondition.ANY;
-        long ended =
-                (mayEnd ? sample.omitted(TaskState.COMPLETE, TaskState.SHUTDOWN) : 0)
-                        + bySlot.values().stream()
-                                .filter(task ->
-                                        mayEnd
-                                                && task.state() == TaskState.COMPLETE
-                                                && task.desired() != TaskState.REMOVE)
-                                .count();
-        return new Count(
-                running.size() + sample.omittedRunning(),
-                ended,
-                wanted(poll, service, bySlot, ended),
-                error,
-                since);
-    }
-
-    /// The task of a slot that is meant to run; the newer one if both or neither are.
-    private static TaskSummary present(TaskSummary a, TaskSummary b) {
-        boolean first = !a.desired().terminal();
-        boolean second = !b.desired().terminal();
-        if (first != second) {
-            return first ? a : b;
-        }
-        return a.createdAt().isAfter(b.createdAt()) ? a : b;
-    }
-
-    private static long wanted(
-            ServicePoll poll, ServiceSummary service, Map<String, TaskSummary> bySlot, long ended) {
-        if (!service.spec().global()) {
-            return service.desired();
-        }
-        if (bySlot.isEmpty()) {
-            // either no node is meant, or the managers have not evaluated the nodes yet
-            boolean none =
-                    poll.nodes().all().stream()
-                                    .noneMatch(node ->
-                                            node.state() == NodeState.UNKNOWN && !node.waits())
-                            && poll.client().services().placement(service).stream()
-                                    .noneMatch(node -> node.obstacles().isEmpty());
-            return none ? 0 : -1;
-        }
-        return ended
-                + poll.tasks().sample(service).omitted().stream()
-                        .filter(each ->
-                                !each.desired().terminal() && each.state() != TaskState.COMPLETE)
-                        .mapToLong(TaskSummary.Omitted::count)
-                        .sum()
-                + bySlot.values().stream()
-                        .filter(task ->
-                                !task.desired().terminal()
-                                        && task.state() != TaskState.COMPLETE
-                                        && !task.stranded())
-                        .count();
     }
 }

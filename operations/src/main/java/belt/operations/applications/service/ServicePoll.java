@@ -21,4 +21,8 @@ record ServicePoll(
         return new ServicePoll(
                 client, services, client.tasks().upToDate(services), new NodeIndex(client));
     }
+
+    ServiceTasks tasksOf(ServiceSummary service) {
+        return ServiceTasks.of(client, nodes, service, tasks.sample(service));
+    }
 }

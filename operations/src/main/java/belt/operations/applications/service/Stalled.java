@@ -6,6 +6,9 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.model.UpdateStatus;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,21 +23,44 @@ public final class Stalled {
 
     private Stalled() {}
 
-    public static BeltException problem(
-            ClusterClient client, String service, StallDetector.Stall stall) {
-        var detail = new ArrayList<String>();
-        if (!stall.attempts().isEmpty()) {
-            detail.add(attempts(client, stall.attempts()));
-            detail.addAll(lastWords(client, stall.attempts().getLast()));
-        }
+    /// @param attempts the tasks that failed, oldest first
+    static BeltException problem(
+            ClusterClient client,
+            String service,
+            ServiceVerdict.Finding finding,
+            List<TaskSummary> attempts) {
         var problem =
                 new BeltException.OperationFailed(
                         ServiceProblem.DOES_NOT_RUN,
-                        service + " is not running: " + stall.reason());
-        if (!detail.isEmpty()) {
+                        service + " is not running: " + finding.text("it"));
+        if (!attempts.isEmpty()) {
+            var detail = new ArrayList<>(List.of(attempts(client, attempts)));
+            detail.addAll(lastWords(client, attempts.getLast()));
             problem.withDetail(String.join("\n", detail));
         }
-        return problem.withRemedy("belt why " + service);
+        return problem.withRemedy(finding.cause().remedy(service));
+    }
+
+    static BeltException paused(ClusterClient client, ServiceSummary service, ServiceCause cause) {
+        UpdateStatus update = service.updateStatus().orElseThrow();
+        var problem =
+                new BeltException.OperationFailed(
+                        ServiceProblem.UPDATE_PAUSED,
+                        "the %s of %s is paused: %s"
+                                .formatted(
+                                        update.isRollback() ? "rollback" : "update",
+                                        service.name(),
+                                        update.message()));
+        switch (cause) {
+            case IMAGE_UNAVAILABLE ->
+                    problem.withDetail(
+                            "the old tasks keep running; correct the image or the login, and deploy again");
+            case VOLUME_IN_USE ->
+                    problem.withDetail(
+                            "the old tasks keep running; stop that container, and deploy again");
+            default -> lastFailure(client, service).ifPresent(problem::withDetail);
+        }
+        return problem.withRemedy(cause.remedy(service.name()));
     }
 
     /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.

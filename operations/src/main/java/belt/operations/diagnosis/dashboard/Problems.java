@@ -2,14 +2,14 @@ package belt.operations.diagnosis.dashboard;
 
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
-import belt.client.ClusterOverview.Trouble;
 import belt.core.Words;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import belt.operations.diagnosis.doctor.Cause;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The leader's problems, followed by what the dashboard observes itself: probe results, and failures that have not reached their
-/// threshold or that an older leader does not list. Pure functions.
+/// The leader's problems, followed by probe results and by the nodes and service verdicts that have not reached an alert's threshold.
+/// Pure functions.
 record Problems(Board board) {
-    /// A failure of a service that is complete again is shown for so long: one that fails again and again is complete in between.
-    private static final Duration RECENT = Duration.ofSeconds(30);
-
     private static final int NAMED = 3;
 
     List<Problem> all() {
@@ -42,12 +39,14 @@ record Problems(Board board) {
         nodes(all);
         paths(all);
         Set<String> covered =
-                subjects(
+                owners(
                         ProblemKind.SERVICE_BELOW_REPLICAS,
                         ProblemKind.SERVICE_CRASH_LOOP,
                         ProblemKind.UPDATE_PAUSED,
                         ProblemKind.JOB_FAILED,
-                        ProblemKind.JOB_OVERDUE);
+                        ProblemKind.JOB_OVERDUE,
+                        ProblemKind.BACKUP_FAILED,
+                        ProblemKind.BACKUP_OVERDUE);
         List<Service> others =
                 board.overview().services().stream()
                         .filter(each -> !covered.contains(each.name()))
@@ -59,10 +58,10 @@ record Problems(Board board) {
                 .toList();
     }
 
-    private Set<String> subjects(ProblemKind... kinds) {
+    private Set<String> owners(ProblemKind... kinds) {
         return board.overview().problems().stream()
                 .filter(each -> List.of(kinds).contains(each.kind()))
-                .map(ClusterProblem::subject)
+                .map(ClusterProblem::owner)
                 .collect(Collectors.toSet());
     }
 
@@ -71,7 +70,7 @@ record Problems(Board board) {
                 board.overview().nodes().stream().filter(each -> each.standing() != null).toList();
         List<String> lost =
                 managers.stream().filter(each -> each.unreachable()).map(Node::name).toList();
-        if (!subjects(ProblemKind.MANAGER_UNREACHABLE).containsAll(lost)) {
+        if (!owners(ProblemKind.MANAGER_UNREACHABLE).containsAll(lost)) {
             int spare = (managers.size() - 1) / 2 - lost.size();
             String left =
                     spare > 0
@@ -89,7 +88,7 @@ record Problems(Board board) {
     /// One problem for all nodes with the same reason.
     private void nodes(List<Problem> all) {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
-        Set<String> covered = subjects(ProblemKind.NODE_DOWN);
+        Set<String> covered = owners(ProblemKind.NODE_DOWN);
         for (Node node : board.overview().nodes()) {
             if (node.down() && !covered.contains(node.name())) {
                 byReason.computeIfAbsent(node.message(), _ -> new ArrayList<>()).add(node.name());
@@ -161,15 +160,15 @@ record Problems(Board board) {
         }
     }
 
-    private static boolean isStarting(Service service) {
-        return service.incomplete()
-                && service.trouble() == null
-                && !service.update().endsWith("paused");
+    private boolean isStarting(Service service) {
+        ServiceCause cause = board.overview().verdict(service).cause();
+        return cause == ServiceCause.STARTING || cause == ServiceCause.UPDATING;
     }
 
     /// Services that lack tasks without an error: nothing to do but wait, so that all of them are one line.
-    private static void starting(List<Service> services, List<Problem> all) {
-        List<Service> starting = services.stream().filter(Problems::isStarting).toList();
+    private void starting(List<Service> services, List<Problem> all) {
+        List<Service> starting =
+                services.stream().filter(each -> isStarting(each) && each.incomplete()).toList();
         if (!starting.isEmpty()) {
             long running = starting.stream().mapToLong(Service::running).sum();
             long desired = starting.stream().mapToLong(Service::desired).sum();
@@ -184,41 +183,15 @@ record Problems(Board board) {
     }
 
     private void service(Service service, List<Problem> all) {
-        if (isStarting(service)) {
-            return;
-        }
-        Trouble trouble = service.trouble();
-        String why =
-                trouble == null
-                        ? ""
-                        : trouble.task()
-                                + (trouble.node().isEmpty() ? "" : " on " + trouble.node())
-                                + ": "
-                                + trouble.error();
-        if (service.update().endsWith("paused")) {
-            String message = service.updateMessage().isEmpty() ? why : service.updateMessage();
+        ServiceVerdict verdict = board.overview().verdict(service);
+        if (verdict.cause() != ServiceCause.NONE && !isStarting(service)) {
+            String tasks = ": " + service.running() + " of " + service.desired() + " tasks running";
             all.add(
                     new Problem(
-                            true,
-                            "the update of " + service.name() + " is paused",
-                            message,
-                            "belt why " + service.name()));
-        } else if (service.incomplete()) {
-            all.add(
-                    new Problem(
-                            true,
-                            "%s: %d of %d tasks running"
-                                    .formatted(
-                                            service.name(), service.running(), service.desired()),
-                            why,
-                            "belt why " + service.name()));
-        } else if (trouble != null && trouble.at().isAfter(board.at().minus(RECENT))) {
-            all.add(
-                    new Problem(
-                            false,
-                            "a task of " + service.name() + " has failed",
-                            why,
-                            "belt logs " + service.name()));
+                            verdict.isFailing(),
+                            service.name() + (service.incomplete() ? tasks : ""),
+                            verdict.text(),
+                            verdict.cause().remedy(service.name())));
         }
     }
 }

@@ -13,19 +13,21 @@ import belt.core.Nearest;
 import belt.core.Words;
 import belt.core.spot.SpotLabels;
 import belt.model.Availability;
-import belt.model.NodeState;
 import belt.model.Reachability;
 import belt.model.Role;
 import belt.model.TaskState;
-import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
 import belt.model.health.ClusterProblem;
+import belt.model.health.ProblemKind;
+import belt.model.health.ServiceVerdict;
+import belt.model.health.SlotFailures;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.service.JobRun;
 import belt.operations.applications.service.RouteState;
 import belt.operations.applications.service.RouteStates;
+import belt.operations.applications.service.ServiceTasks;
 import belt.operations.applications.service.TaskName;
 import belt.operations.data.volume.BackupHealth;
 import belt.operations.workspace.invocation.Risks;
@@ -54,6 +56,14 @@ public final class Explainer {
     private static final int MAX_LOG_LINE = 300;
 
     private static final int MAX_TASKS = 100;
+
+    /// The alerts that only repeat a failing verdict.
+    private static final Set<ProblemKind> VERDICT_ALERTS =
+            Set.of(
+                    ProblemKind.SERVICE_BELOW_REPLICAS,
+                    ProblemKind.SERVICE_CRASH_LOOP,
+                    ProblemKind.UPDATE_PAUSED,
+                    ProblemKind.JOB_FAILED);
 
     private final BiFunction<ClusterClient, String, Optional<NodeSummary>> nodeByName;
     private final ClusterClient client;
@@ -90,17 +100,14 @@ public final class Explainer {
     }
 
     private Explanation withProblems(Explanation why) {
+        boolean failing = why.verdict() instanceof ServiceVerdict verdict && verdict.isFailing();
         Stream<String> problems =
                 client.health().problems().stream()
                         .filter(each -> each.owner().equals(why.name()))
+                        .filter(each -> !failing || !VERDICT_ALERTS.contains(each.kind()))
                         .map(ClusterProblem::message);
-        return new Explanation(
-                why.kind(),
-                why.name(),
-                why.state(),
-                Stream.concat(problems, why.reasons().stream()).distinct().toList(),
-                why.nodes(),
-                why.next());
+        return why.with(
+                Stream.concat(problems, why.reasons().stream()).distinct().toList(), why.next());
     }
 
     private GroupReasons groups() {
@@ -228,7 +235,7 @@ public final class Explainer {
                                 + service.completed()
                                 + " complete"
                                 + JobRun.findNext(service).map(next -> "; " + next).orElse("")
-                        : (running(sample) - stranded(service, tasks).size())
+                        : running(sample)
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + " running";
@@ -262,32 +269,16 @@ public final class Explainer {
     private Explanation withBackups(Explanation why, ServiceSummary service) {
         var reasons = new ArrayList<>(why.reasons());
         reasons.addAll(BackupHealth.explain(client, services, service, clock.instant()));
-        return new Explanation(
-                why.kind(), why.name(), why.state(), reasons, why.nodes(), why.next());
-    }
-
-    /// The tasks that the leader keeps on nodes that are down. Reads no nodes for a service that has all its replicas.
-    private List<TaskSummary> stranded(ServiceSummary service, List<TaskSummary> tasks) {
-        List<TaskSummary> running =
-                tasks.stream()
-                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
-                        .toList();
-        if (service.running() >= Math.max(1, service.desired())) {
-            return List.of();
-        }
-        nodes.read(running.stream().map(TaskSummary::nodeId).toList());
-        return running.stream()
-                .filter(task ->
-                        nodes.find(task.nodeId())
-                                .filter(node -> node.state() == NodeState.DOWN)
-                                .isPresent())
-                .toList();
+        return why.with(reasons, why.next());
     }
 
     private static long running(TaskSummary.Sample sample) {
         return sample.omittedRunning()
                 + sample.tasks().stream()
-                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
+                        .filter(task ->
+                                task.running()
+                                        && !task.stranded()
+                                        && task.desired() == TaskState.RUNNING)
                         .count();
     }
 
@@ -313,13 +304,8 @@ public final class Explainer {
                                     last.at().truncatedTo(ChronoUnit.SECONDS),
                                     last.reason()));
         }
-        return new Explanation(
-                why.kind(),
-                why.name(),
-                why.state(),
-                reasons,
-                why.nodes(),
-                why.reasons().isEmpty() ? "belt top " + service.name() : why.next());
+        return why.with(
+                reasons, why.reasons().isEmpty() ? "belt top " + service.name() : why.next());
     }
 
     private Explanation withRoutes(Explanation why, ServiceSummary service) {
@@ -327,15 +313,11 @@ public final class Explainer {
                 RouteStates.of(client, List.of(service), clock.instant()).stream()
                         .filter(each -> !each.problem().isEmpty())
                         .toList();
-        return new Explanation(
-                why.kind(),
-                why.name(),
-                why.state(),
+        return why.with(
                 Stream.concat(
                                 why.reasons().stream(),
                                 troubled.stream().map(RouteState::problem).distinct())
                         .toList(),
-                why.nodes(),
                 troubled.stream()
                         .map(RouteState::next)
                         .filter(next -> !next.isEmpty() && why.reasons().isEmpty())
@@ -358,21 +340,29 @@ public final class Explainer {
             ServiceSummary service,
             TaskSummary.Sample sample) {
         List<TaskSummary> tasks = sample.tasks();
+        boolean ofService = kind.equals("service");
+        ServiceVerdict verdict =
+                ofService
+                        ? verdict(service, sample)
+                        : ServiceTasks.ofSlot(service, sample).verdict(clock.instant());
         boolean nowhere =
                 service.spec().mode().isPerNode()
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
+                        && !verdict.isFailing()
                         && tasks.stream().noneMatch(task -> task.desired() == TaskState.COMPLETE);
         List<NodeVerdict> verdicts =
                 nowhere ? client.services().placement(service) : verdicts(service, tasks);
         // what failed before has nothing to do with a task that finds no node
         List<TaskSummary> telling =
-                verdicts.isEmpty() || kind.equals("task")
+                verdicts.isEmpty() || !ofService
                         ? tasks
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
-        var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
+        var reasons = new ArrayList<String>();
+        verdict.findings().forEach(finding -> reasons.add(finding.text("it")));
+        reasons.addAll(Reasons.ofTasks(telling, task -> name(task) + on(task)));
         reasons.addAll(Reasons.ofOmitted(sample.omitted()));
-        List<TaskSummary> stranded = stranded(service, tasks);
+        List<TaskSummary> stranded = tasks.stream().filter(TaskSummary::stranded).toList();
         if (!stranded.isEmpty()) {
             reasons.add(
                     name(stranded.getFirst())
@@ -380,25 +370,17 @@ public final class Explainer {
                             + on(stranded.getFirst())
                             + ", which is down; no other node can run the task, so it still receives connections unless another task is available");
         }
-        // by these tasks: the service's own count was read before them
-        boolean whole = running(sample) >= (kind.equals("task") ? 1 : service.desired());
         List<TaskSummary> ended =
-                service.isJob() || !verdicts.isEmpty() || whole
-                        ? List.of()
-                        : tasks.stream()
-                                .filter(task -> task.state() == TaskState.COMPLETE)
-                                .toList();
+                verdict.findings().stream()
+                                .anyMatch(finding ->
+                                        finding.failures() instanceof SlotFailures slot
+                                                && slot.last().state() == TaskState.COMPLETE)
+                        ? tasks.stream().filter(task -> task.state() == TaskState.COMPLETE).toList()
+                        : List.of();
         if (!ended.isEmpty()) {
             reasons.add(
                     Words.count(ended.size(), "task")
                             + " exited with code 0: keep the service's process in the foreground, or run it as a job");
-        }
-        service.updateStatus()
-                .filter(UpdateStatus::isPaused)
-                .ifPresent(status -> reasons.add(status.message()));
-        if (tasks.stream().anyMatch(Reasons::hasFailed)
-                && tasks.stream().allMatch(task -> task.desired() == TaskState.SHUTDOWN)) {
-            reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
         Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, stranded, nodes);
@@ -413,14 +395,32 @@ public final class Explainer {
         boolean logged =
                 !ended.isEmpty()
                         || telling.stream().anyMatch(task -> task.state() == TaskState.FAILED);
+        String next =
+                verdict.cause()
+                        .findFix(service.name())
+                        .orElse((logged ? "belt logs " : "belt service ps ") + service.name());
         return new Explanation(
                 kind,
                 name,
                 state,
                 reasons,
                 verdicts,
-                claim.map(ClaimReason::next)
-                        .orElse((logged ? "belt logs " : "belt service ps ") + service.name()));
+                claim.map(ClaimReason::next).orElse(next),
+                ofService ? verdict : null);
+    }
+
+    /// The tasks of an earlier spec do not count, but a job's failure does until a later run succeeds.
+    private ServiceVerdict verdict(ServiceSummary service, TaskSummary.Sample all) {
+        boolean current =
+                service.isJob()
+                        || all.tasks().stream()
+                                .allMatch(task -> task.spec().equals(service.spec().task()));
+        return ServiceTasks.of(
+                        client,
+                        nodes,
+                        service,
+                        current ? all : client.tasks().upToDate(List.of(service)).sample(service))
+                .verdict(clock.instant());
     }
 
     /// Empty unless a task finds no node. Every task is unplaced for a moment, also the one that replaces a failed one.

@@ -10,8 +10,10 @@ import belt.model.Availability;
 import belt.model.TaskState;
 import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.applications.service.StallDetector;
+import belt.operations.applications.service.ServiceTasks;
+import belt.operations.applications.service.ServiceWatch;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -24,8 +26,6 @@ import java.util.Set;
 /// Waits until the tasks of drained nodes have stopped and their replacements run.
 public final class DrainWaiter {
     private static final Duration INTERVAL = Duration.ofMillis(300);
-
-    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
 
     private final Apis apis;
     private final InstantSource clock;
@@ -44,7 +44,7 @@ public final class DrainWaiter {
 
     /// @param before the number of running tasks to reach, by service id
     void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
-        var stalls = new HashMap<String, StallDetector>();
+        var watches = new HashMap<String, ServiceWatch>();
         Deadline deadline = Deadline.in(timeout);
         Set<String> missing = Set.of();
         do {
@@ -53,7 +53,7 @@ public final class DrainWaiter {
                 ClusterClient client = apis.manager().client();
                 // in this order: a task that is being stopped still counts for its service
                 boolean ending = anyEnds(client, ids);
-                missing = missing(client, ids, before, stalls);
+                missing = missing(client, ids, before, watches);
                 if (missing.isEmpty() && !ending) {
                     return;
                 }
@@ -105,7 +105,7 @@ public final class DrainWaiter {
             ClusterClient client,
             Set<String> ids,
             Map<String, Long> before,
-            Map<String, StallDetector> stalls) {
+            Map<String, ServiceWatch> watches) {
         var missing = new HashSet<String>();
         for (ServiceSummary service : client.services().list()) {
             Long wanted = before.get(service.id());
@@ -116,18 +116,21 @@ public final class DrainWaiter {
                 continue;
             }
             missing.add(service.name());
-            stalls.computeIfAbsent(service.id(), _ -> new StallDetector())
-                    .look(
-                            client.tasks().upToDate(List.of(service)).of(service),
-                            RESTART_DELAY,
-                            clock.instant())
-                    .ifPresent(stall -> {
+            var tasks =
+                    ServiceTasks.of(
+                            client,
+                            new NodeIndex(client),
+                            service,
+                            client.tasks().upToDate(List.of(service)).sample(service));
+            ServiceWatch watch = watches.computeIfAbsent(service.id(), _ -> new ServiceWatch());
+            watch.findLasting(tasks, watch.observe(tasks, clock.instant()), clock.instant())
+                    .ifPresent(finding -> {
                         throw new BeltException.Refused(
                                         ServiceProblem.NO_ROOM,
                                         "tasks of "
                                                 + service.name()
                                                 + " cannot run elsewhere: "
-                                                + stall.reason())
+                                                + finding.text("it"))
                                 .withRemedy("belt service ps " + service.name());
                     });
         }

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
-import belt.client.ClusterOverview.Trouble;
 import belt.client.NodeSummary;
 import belt.model.Availability;
 import belt.model.NodeState;
 import belt.model.Reachability;
+import belt.model.health.ServiceCause;
+import belt.model.health.ServiceVerdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProblemsTest {
@@ -39,12 +39,19 @@ class ProblemsTest {
                 Map.of());
     }
 
-    private static Service web(long running, String update, @Nullable Trouble trouble) {
-        return new Service("web", "replicated", "x", running, 3, 0, 0, update, "", trouble);
+    private static List<String> ofWeb(long running, ServiceCause cause, String detail) {
+        var web = new Service("web", "replicated", "x", running, 3, 0, 0, "", "", null);
+        var verdict = new ServiceVerdict(List.of(new ServiceVerdict.Finding(cause, detail)));
+        return of(
+                new ClusterOverview(List.of(), List.of(web), List.of())
+                        .withVerdicts(Map.of("web", verdict)));
     }
 
-    private static List<String> of(List<Node> nodes, Service... services) {
-        var overview = new ClusterOverview(nodes, List.of(services), List.of());
+    private static List<String> of(List<Node> nodes) {
+        return of(new ClusterOverview(nodes, List.of(), List.of()));
+    }
+
+    private static List<String> of(ClusterOverview overview) {
         return new Board("c", 1, NOW, overview, List.of(), null, "")
                 .problems().stream()
                         .map(each ->
@@ -87,19 +94,15 @@ class ProblemsTest {
     }
 
     @Test
-    void aServiceTellsItsLatestError() {
-        var now = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(10));
-        var earlier = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(60));
-        assertThat(of(List.of(), web(2, "", now)))
-                .containsExactly("web: 2 of 3 tasks running | web.2 on a: exit 1 | belt why web");
-        assertThat(of(List.of(), web(3, "", now)))
+    void onlyAFailingVerdictIsSevere() {
+        assertThat(ofWeb(2, ServiceCause.CRASH_LOOP, "exit 1"))
                 .containsExactly(
-                        "notice a task of web has failed | web.2 on a: exit 1 | belt logs web");
-        assertThat(of(List.of(), web(3, "", earlier))).isEmpty();
-        assertThat(of(List.of(), web(1, "", null), web(2, "updating", null)))
+                        "web: 2 of 3 tasks running | it keeps restarting: exit 1 | belt logs web");
+        assertThat(ofWeb(3, ServiceCause.RESTARTED, "exit 1"))
+                .containsExactly("notice web | it was restarted recently: exit 1 | belt logs web");
+        assertThat(ofWeb(3, ServiceCause.UPDATING, "")).isEmpty();
+        assertThat(ofWeb(1, ServiceCause.STARTING, ""))
                 .containsExactly(
-                        "notice services web and web are still starting | 3 of 6 tasks running | belt why web");
-        assertThat(of(List.of(), web(3, "paused", now)))
-                .containsExactly("the update of web is paused | web.2 on a: exit 1 | belt why web");
+                        "notice service web is still starting | 1 of 3 tasks running | belt why web");
     }
 }

@@ -13,6 +13,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeStatus;
 import belt.model.Service;
+import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
@@ -20,6 +21,7 @@ import belt.model.VolumeClaim;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.health.ClusterProblem;
+import belt.model.health.ServiceVerdict;
 import belt.model.route.Route;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.Words;
@@ -82,6 +84,7 @@ public final class OverviewApi {
         Map<NodeId, Boolean> managers = leading.control().managers();
         NodeId leader = local.facts().id();
         List<ClusterProblem> problems = leading.control().problems();
+        Map<ServiceId, ServiceVerdict> verdicts = leading.control().verdicts();
         exchange.longJson(
                 200,
                 json ->
@@ -93,7 +96,7 @@ public final class OverviewApi {
                             o.array(
                                     "Services",
                                     rows.services(),
-                                    (w, row) -> w.object(s -> service(s, row)));
+                                    (w, row) -> w.object(s -> service(s, row, verdicts)));
                             o.array("Samples", trend.samples(), OverviewApi::sample);
                             o.array("Routes", rows.routes(), OverviewApi::route);
                             o.array("Volumes", rows.volumes(), OverviewApi::volume);
@@ -188,7 +191,8 @@ public final class OverviewApi {
         }
     }
 
-    private static void service(JsonWriter o, ServiceRow row) {
+    private static void service(
+            JsonWriter o, ServiceRow row, Map<ServiceId, ServiceVerdict> verdicts) {
         Service service = row.service();
         o.text("ID", service.id().value());
         o.text("Name", service.spec().name());
@@ -203,6 +207,10 @@ public final class OverviewApi {
             o.text("Update", Words.of(update.state()));
             o.textIfAny("UpdateMessage", update.message());
         }
+        o.array(
+                "Findings",
+                verdicts.getOrDefault(service.id(), ServiceVerdict.HEALTHY).findings(),
+                OverviewApi::finding);
         Task trouble = row.trouble();
         if (trouble != null) {
             o.object(
@@ -215,6 +223,13 @@ public final class OverviewApi {
                         t.time("At", trouble.status().at());
                     });
         }
+    }
+
+    private static void finding(JsonWriter out, ServiceVerdict.Finding finding) {
+        out.object(o -> {
+            o.text("Cause", finding.cause().id());
+            o.textIfAny("Detail", finding.detail());
+        });
     }
 
     private static void sample(JsonWriter out, ClusterTrend.Sample sample) {

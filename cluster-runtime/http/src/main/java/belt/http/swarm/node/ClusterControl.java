@@ -28,6 +28,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
+import belt.model.health.ServiceVerdict;
 import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
@@ -92,6 +93,9 @@ public interface ClusterControl {
 
     /// The cluster's current problems.
     List<ClusterProblem> problems();
+
+    /// The verdicts behind the latest {@link #problems}.
+    Map<ServiceId, ServiceVerdict> verdicts();
 
     /// Sends a test alert, and returns each receiver's error by name; empty for a success.
     Map<String, String> testAlerts();
