@@ -8,6 +8,7 @@ import belt.model.NodeState;
 import belt.model.NodeStatus;
 import belt.model.Reachability;
 import belt.model.Role;
+import belt.model.setting.NodeOperations;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,10 @@ public record NodeSummary(
 
     public Map<String, String> labels() {
         return spec.labels();
+    }
+
+    public NodeOperations operations() {
+        return spec.operations();
     }
 
     public NodeState state() {

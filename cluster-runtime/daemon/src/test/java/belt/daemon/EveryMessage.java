@@ -4,6 +4,7 @@ import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.core.Bytes;
 import belt.core.Secret;
+import belt.model.setting.NodeSettings;
 import belt.model.setting.ServiceSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -46,6 +47,7 @@ record EveryMessage(Map<Class<?>, Object> ids, String text) {
     private Object simple(Class<?> type) {
         return switch (type.getSimpleName()) {
             case "String" -> text;
+            case "NodeSettings" -> new NodeSettings(Map.of());
             case "ServiceSettings" -> new ServiceSettings(Map.of());
             case "Secret" -> Secret.of(text);
             case "Bytes" -> Bytes.empty();

@@ -1,32 +1,52 @@
 package belt.model;
 
 import belt.core.spot.SpotLabels;
+import belt.model.setting.NodeOperations;
+import belt.model.setting.NodeSettings;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// The desired configuration of a node.
 ///
 /// @param name usually empty; the host name is displayed
-/// @param labels node labels
+/// @param settings operations in progress, applied engine options and labels
 /// @param role the desired role
 /// @param availability whether the scheduler may use it
-public record NodeSpec(
-        String name, Map<String, String> labels, Role role, Availability availability) {
-    /// Marks a manager that is demoted only for the duration of its upgrade.
-    public static final String UPGRADING_LABEL = "belt.upgrading";
+public record NodeSpec(String name, NodeSettings settings, Role role, Availability availability) {
+    public NodeSpec(String name, Map<String, String> labels, Role role, Availability availability) {
+        this(name, new NodeSettings(labels), role, availability);
+    }
 
-    public NodeSpec {
-        labels = Map.copyOf(labels);
+    /// The labels that the API shows, including those that encode the settings.
+    public Map<String, String> labels() {
+        return settings.toMap();
+    }
+
+    public NodeOperations operations() {
+        return settings.operations();
+    }
+
+    public NodeSpec changeOperations(UnaryOperator<NodeOperations> change) {
+        return withSettings(settings.withOperations(change.apply(operations())));
+    }
+
+    public NodeSpec withEngineOptions(String options) {
+        return withSettings(settings.withEngineOptions(options));
+    }
+
+    public NodeSpec withSettings(NodeSettings other) {
+        return new NodeSpec(name, other, role, availability);
     }
 
     public NodeSpec withLabel(String key, String value) {
-        var all = new HashMap<>(labels);
+        var all = new HashMap<>(labels());
         all.put(key, value);
         return withLabels(all);
     }
 
     public NodeSpec withoutLabel(String key) {
-        var all = new HashMap<>(labels);
+        var all = new HashMap<>(labels());
         all.remove(key);
         return withLabels(all);
     }
@@ -36,31 +56,25 @@ public record NodeSpec(
     }
 
     public NodeSpec withRole(Role other) {
-        return new NodeSpec(name, labels, other, availability);
+        return new NodeSpec(name, settings, other, availability);
     }
 
     public NodeSpec withAvailability(Availability other) {
-        return new NodeSpec(name, labels, role, other);
+        return new NodeSpec(name, settings, role, other);
     }
 
     /// Drained by the cluster itself.
     public NodeSpec drainedFor(String reason) {
-        var all = new HashMap<>(labels);
-        all.put(SpotLabels.DRAIN_REASON, reason);
-        return new NodeSpec(name, all, role, Availability.DRAIN);
+        return withLabel(SpotLabels.DRAIN_REASON, reason).withAvailability(Availability.DRAIN);
     }
 
     /// Why the cluster has drained it; empty if it has not.
     public String drainReason() {
-        return labels.getOrDefault(SpotLabels.DRAIN_REASON, "");
+        return labels().getOrDefault(SpotLabels.DRAIN_REASON, "");
     }
 
     /// Without the reason of a drain that is over.
     public NodeSpec withoutOldReason() {
-        var all = new HashMap<>(labels);
-        all.remove(SpotLabels.DRAIN_REASON);
-        return availability == Availability.DRAIN
-                ? this
-                : new NodeSpec(name, all, role, availability);
+        return availability == Availability.DRAIN ? this : withoutLabel(SpotLabels.DRAIN_REASON);
     }
 }

@@ -1,6 +1,7 @@
 package belt.spec;
 
 import belt.model.Resources;
+import belt.model.setting.NodeSettings;
 import belt.model.setting.ServiceSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -44,6 +45,7 @@ public final class RandomSpecs {
         }
         return switch (type.getSimpleName()) {
             case "String" -> word();
+            case "NodeSettings" -> new NodeSettings(Map.of(word(), word()));
             case "ServiceSettings" -> new ServiceSettings(Map.of(word(), word()));
             case "boolean", "Boolean" -> random.nextBoolean();
             case "int" -> random.nextInt(1, 65_536);

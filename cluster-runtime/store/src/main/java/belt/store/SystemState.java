@@ -2,7 +2,6 @@ package belt.store;
 
 import belt.model.Cluster;
 import belt.model.FileKind;
-import belt.model.NodeSpec;
 import belt.model.ResourceType;
 import belt.model.Role;
 import belt.model.ServiceSpec;
@@ -32,9 +31,7 @@ public final class SystemState {
                 && view.nodes().stream()
                         .filter(node ->
                                 node.spec().role() == Role.MANAGER
-                                        || node.spec()
-                                                .labels()
-                                                .containsKey(NodeSpec.UPGRADING_LABEL))
+                                        || node.spec().operations().upgrade() != null)
                         .allMatch(node -> node.description().knowsStateResources());
     }
 

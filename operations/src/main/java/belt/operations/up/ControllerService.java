@@ -15,7 +15,6 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterProviders;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.credential.CredentialFinder;
 import belt.operations.workspace.file.FileProblem;
@@ -138,9 +137,8 @@ final class ControllerService {
         cluster.markShared();
         program.install(managers, progress);
         for (Machine machine : managers) {
-            nodes.changeLabels(
-                    machine.name(),
-                    labels -> NodeLabels.with(labels, GroupLabels.PROGRAM, program.digest()));
+            nodes.changeSpec(
+                    machine.name(), spec -> spec.withLabel(GroupLabels.PROGRAM, program.digest()));
         }
         ClusterClient manager = apis.manager().client();
         String secret =

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.model.Availability;
 import belt.model.ServiceSpec;
+import belt.model.setting.NodeSettings;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +44,15 @@ public record CurrentState(
     /// @param manager whether it is meant to be a manager
     /// @param ready whether it answers
     /// @param availability `active`, `pause` or `drain`
-    /// @param labels all node labels, with what `up` keeps there
+    /// @param settings all node labels, with what `up` keeps there
     public record PresentNode(
             String id,
             boolean manager,
             boolean ready,
             Availability availability,
-            Map<String, String> labels) {
-        public PresentNode {
-            labels = Map.copyOf(labels);
+            NodeSettings settings) {
+        public Map<String, String> labels() {
+            return settings.toMap();
         }
     }
 

@@ -2,7 +2,6 @@ package belt.operations.up;
 
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.join.ClusterInit;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.member.Evacuation;
@@ -59,17 +58,23 @@ public record MemberChanges(
 
     /// Records that the file set the role.
     private void markRole(String name, boolean asManager) throws InterruptedException {
-        nodes.changeLabels(name, live -> AppliedNode.of(live).withRole(asManager).writtenTo(live));
+        nodes.changeSpec(
+                name,
+                spec ->
+                        spec.withLabels(
+                                AppliedNode.of(spec.labels())
+                                        .withRole(asManager)
+                                        .writtenTo(spec.labels())));
     }
 
     void markEngines(List<String> names, String options) throws InterruptedException {
         for (String name : names) {
-            nodes.changeLabels(name, live -> AppliedEngine.writtenTo(live, options));
+            nodes.changeSpec(name, spec -> spec.withEngineOptions(options));
         }
     }
 
     void setLabels(String name, Map<String, String> labels) throws InterruptedException {
-        nodes.changeLabels(name, live -> AppliedNode.merge(live, labels));
+        nodes.changeSpec(name, spec -> spec.withLabels(AppliedNode.merge(spec.labels(), labels)));
     }
 
     void remove(String name, String id, boolean manager) throws InterruptedException {

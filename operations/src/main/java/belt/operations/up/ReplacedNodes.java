@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.membership.member.NodeReplacement;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public final class ReplacedNodes {
 
     private static Optional<String> successor(String name, CurrentState currentState) {
         return currentState.nodes().entrySet().stream()
-                .filter(node -> NodeReplacement.replacedBy(node.getValue().labels()).contains(name))
+                .filter(node -> node.getValue().settings().operations().replaced().contains(name))
                 .map(node -> node.getKey())
                 .findFirst();
     }

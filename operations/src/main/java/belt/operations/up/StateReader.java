@@ -179,7 +179,7 @@ public record StateReader(
                             node.role() == Role.MANAGER,
                             node.ready(),
                             node.availability(),
-                            node.labels()));
+                            node.spec().settings()));
         }
         answering.stream()
                 .filter(each -> each.standing().inactive())

@@ -3,7 +3,6 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.applications.stack.StackStep;
-import belt.operations.machines.node.AppliedEngine;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
@@ -239,7 +238,7 @@ public final class UpPlanner {
             String applied =
                     node == null || isFresh(name, currentState)
                             ? ""
-                            : AppliedEngine.of(node.labels());
+                            : node.settings().engineOptions();
             if (group.engine() && !applied.equals(group.engineOptions())) {
                 byApplied.computeIfAbsent(applied, _ -> new ArrayList<>()).add(name);
             }

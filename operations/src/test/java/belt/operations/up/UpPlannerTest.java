@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
-import belt.operations.machines.node.AppliedEngine;
+import belt.model.setting.NodeSettings;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -57,10 +57,12 @@ class UpPlannerTest {
                                 group.manager(),
                                 true,
                                 Availability.ACTIVE,
-                                new AppliedNode(group.manager(), group.labels().keySet())
-                                        .writtenTo(
-                                                AppliedEngine.writtenTo(
-                                                        group.labels(), group.engineOptions()))));
+                                new NodeSettings(
+                                                new AppliedNode(
+                                                                group.manager(),
+                                                                group.labels().keySet())
+                                                        .writtenTo(group.labels()))
+                                        .withEngineOptions(group.engineOptions())));
             }
         }
         var services = new HashMap<String, CurrentState.PresentService>();
@@ -150,7 +152,11 @@ class UpPlannerTest {
         nodes.put(
                 "w1",
                 new CurrentState.PresentNode(
-                        "w1", false, false, Availability.ACTIVE, Map.of("tier", "web")));
+                        "w1",
+                        false,
+                        false,
+                        Availability.ACTIVE,
+                        new NodeSettings(Map.of("tier", "web"))));
         assertThat(lines(UpPlanner.plan(file, with(currentState, currentState.machines(), nodes))))
                 .containsExactly("~ node     w1  repair: does not answer");
     }
@@ -313,7 +319,8 @@ class UpPlannerTest {
 
     private static CurrentState.PresentNode node(
             String name, boolean manager, Availability availability, Map<String, String> labels) {
-        return new CurrentState.PresentNode("id-" + name, manager, true, availability, labels);
+        return new CurrentState.PresentNode(
+                "id-" + name, manager, true, availability, new NodeSettings(labels));
     }
 
     private static ServiceSpec draft(String name, Map<String, String> labels) {

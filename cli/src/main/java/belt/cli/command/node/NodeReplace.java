@@ -14,7 +14,6 @@ import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.VolumeMove;
-import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.member.ReplacementChecks;
@@ -91,7 +90,7 @@ final class NodeReplace implements Command {
                                 next.name(),
                                 Phrase.of("node.join", "joins as a {0}", old.roleText()))
                         .with(
-                                EngineOptions.parse(AppliedEngine.of(old.labels()))
+                                EngineOptions.parse(old.spec().settings().engineOptions())
                                         .changesFrom(EngineOptions.NONE)
                                         .stream()
                                         .map(Phrase::value)

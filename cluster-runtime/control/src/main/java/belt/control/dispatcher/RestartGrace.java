@@ -9,21 +9,19 @@ import java.util.Map;
 /// Gives more time to a node whose beltd is restarted by an upgrade, while its containers run on. A small machine may need
 /// longer than three heartbeats to start beltd. Used only by the dispatcher's thread.
 final class RestartGrace {
-    /// The node label by which belt announces the restart. Its value differs for each one.
-    static final String LABEL = "belt.restarting";
 
     static final Duration GRACE = Duration.ofMinutes(2);
 
-    /// A label that a killed belt has left behind must not delay the notice of a failure for ever.
+    /// An announcement that a killed belt has left behind must not delay the notice of a failure for ever.
     static final Duration VALID = Duration.ofMinutes(15);
 
     private record Announced(String value, long atNanos) {}
 
     private final Map<NodeId, Announced> announced = new HashMap<>();
 
-    /// How long a node may be silent. Called for each node at each check, which is how a label's age is known.
+    /// How long a node may be silent. Called for each node at each check, which is how an announcement's age is known.
     long nanos(Node node, long usualNanos, long nowNanos) {
-        String value = node.spec().labels().get(LABEL);
+        String value = node.spec().operations().restart();
         if (value == null) {
             return usualNanos;
         }

@@ -3,7 +3,6 @@ package belt.control.ops;
 import belt.core.Bytes;
 import belt.model.Cluster;
 import belt.model.Node;
-import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.StoredFile;
 import belt.model.StoredResource;
@@ -87,7 +86,7 @@ public final class DataKeyOps {
             boolean manager =
                     node.manager() != null
                             || node.spec().role() == Role.MANAGER
-                            || node.spec().labels().containsKey(NodeSpec.UPGRADING_LABEL);
+                            || node.spec().operations().upgrade() != null;
             if (manager && !node.description().knowsKeyRotation()) {
                 throw SwarmTexts.managerTooOld("key", "key rotation", node);
             }

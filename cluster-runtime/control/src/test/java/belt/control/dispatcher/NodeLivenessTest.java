@@ -261,7 +261,7 @@ class NodeLivenessTest {
     private void announceRestart() {
         Node node = cluster.node(id);
         var spec =
-                new NodeSpec("", Map.of(RestartGrace.LABEL, "1"), node.role(), Availability.ACTIVE);
+                new NodeSpec("", Map.of("belt.restarting", "1"), node.role(), Availability.ACTIVE);
         cluster.log
                 .propose(List.of(new Action.SetNodeSpec(id, spec, node.meta().version())))
                 .join();

@@ -205,7 +205,7 @@ class StateMigrationTest {
         cluster.propose(
                 new Action.SetNodeSpec(
                         older.id(),
-                        worker.withLabel(NodeSpec.UPGRADING_LABEL, "belt upgrade"),
+                        worker.changeOperations(state -> state.withUpgrade("belt upgrade")),
                         Action.ANY_VERSION));
         assertThat(store.read(StateMigration::transaction)).as("demoted for its upgrade").isEmpty();
 

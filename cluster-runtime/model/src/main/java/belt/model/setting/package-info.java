@@ -1,4 +1,4 @@
-/// The settings of a service that Docker's API lacks, and their conversion from and to labels.
+/// The settings of services and nodes that Docker's API lacks, and their conversion from and to labels.
 @NullMarked
 package belt.model.setting;
 

@@ -5,10 +5,11 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.group.GroupLabels;
+import belt.model.setting.NodeOperations;
+import belt.model.setting.NodeSettings;
 import belt.operations.access.api.Apis;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.machines.firewall.ManagerRules;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,11 +136,13 @@ public final class ClusterBackup {
                         .collect(Collectors.toSet());
         for (NodeSummary former : nodes) {
             if (own.contains(former.hostname()) && !former.id().equals(id) && !former.ready()) {
-                // These describe the state of the former machine, not its place in the cluster.
-                var stale = new HashSet<>(NodeLabels.OF_OPERATIONS);
-                stale.addAll(List.of(GroupLabels.PROGRAM, NodeLabels.RETIRING));
-                Map<String, String> labels = NodeLabels.without(former.labels(), stale);
-                changes.nodes().change(id, spec -> spec.withLabels(labels));
+                // Omits the state of the former machine.
+                NodeSettings place =
+                        former.spec()
+                                .withoutLabel(GroupLabels.PROGRAM)
+                                .changeOperations(NodeOperations::inherited)
+                                .settings();
+                changes.nodes().change(id, spec -> spec.withSettings(place));
                 changes.nodes().remove(former.id(), true);
             }
         }

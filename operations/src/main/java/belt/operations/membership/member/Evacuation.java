@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.core.BeltException;
-import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
@@ -17,23 +16,20 @@ import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Moves tasks off nodes before their machines are interrupted, and waits until as many run elsewhere. A label on each
-/// node keeps its availability, so that any operator can finish what was interrupted.
+/// Moves tasks off nodes before their machines are interrupted, and waits until as many run elsewhere. Each
+/// node records its former availability, so that any operator can finish what was interrupted.
 public final class Evacuation {
 
     private final Apis apis;
@@ -64,7 +60,7 @@ public final class Evacuation {
 
     /// Whether an earlier evacuation did not end.
     public static boolean isMarked(NodeSummary node) {
-        return node.labels().containsKey(NodeLabels.EVACUATED);
+        return node.operations().evacuated() != null;
     }
 
     /// The availability that a node has after its evacuation.
@@ -72,14 +68,18 @@ public final class Evacuation {
         return restored(node.spec()).availability();
     }
 
-    /// Restores the availability that the label records. A value that this version does not know leaves the node drained.
     private static NodeSpec restored(NodeSpec spec) {
-        String before = spec.labels().get(NodeLabels.EVACUATED);
-        return Arrays.stream(Availability.values())
-                .filter(each -> each.name().equalsIgnoreCase(before))
-                .findFirst()
-                .map(each -> spec.withoutLabel(NodeLabels.EVACUATED).withAvailability(each))
-                .orElse(spec);
+        Availability before = spec.operations().evacuated();
+        return before == null ? spec : unmarked(spec).withAvailability(before);
+    }
+
+    private static NodeSpec drained(NodeSpec spec) {
+        return spec.changeOperations(state -> state.withEvacuated(restored(spec).availability()))
+                .withAvailability(Availability.DRAIN);
+    }
+
+    private static NodeSpec unmarked(NodeSpec spec) {
+        return spec.changeOperations(state -> state.withEvacuated(null));
     }
 
     /// Ends when no task runs on those of the nodes that are up, and their services have as many running tasks as before.
@@ -94,15 +94,7 @@ public final class Evacuation {
         Map<String, Long> before = running(client, ids);
 
         for (NodeSummary node : nodes) {
-            client.nodes()
-                    .change(
-                            node.id(),
-                            spec -> {
-                                var labels = new LinkedHashMap<>(spec.labels());
-                                labels.putIfAbsent(
-                                        NodeLabels.EVACUATED, Words.lower(spec.availability()));
-                                return spec.withLabels(labels).withAvailability(Availability.DRAIN);
-                            });
+            client.nodes().change(node.id(), Evacuation::drained);
         }
         try {
             waiter.await(ids, before);
@@ -146,10 +138,7 @@ public final class Evacuation {
     public void drain(List<NodeSummary> nodes) throws InterruptedException {
         begin(nodes);
         for (NodeSummary node : nodes) {
-            apis.manager()
-                    .client()
-                    .nodes()
-                    .change(node.id(), spec -> spec.withoutLabel(NodeLabels.EVACUATED));
+            apis.manager().client().nodes().change(node.id(), Evacuation::unmarked);
         }
     }
 

@@ -7,6 +7,7 @@ import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.NodeSpec;
 import belt.model.Role;
+import belt.model.setting.NodeOperations;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.machines.firewall.ManagerRules;
@@ -14,7 +15,6 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -66,10 +66,8 @@ public final class NodeChanges {
         }
     }
 
-    /// Changes the labels of a node, which may have joined just now.
-    ///
-    /// @param change all present labels → all labels
-    public void changeLabels(String hostname, UnaryOperator<Map<String, String>> change)
+    /// Changes a node, which may have joined just now.
+    public void changeSpec(String hostname, UnaryOperator<NodeSpec> change)
             throws InterruptedException {
         var found = new AtomicReference<NodeSummary>();
         settle(
@@ -80,7 +78,12 @@ public final class NodeChanges {
                             .ifPresent(found::set);
                     return found.get() != null;
                 });
-        change(found.get(), spec -> spec.withLabels(change.apply(spec.labels())));
+        change(found.get(), change);
+    }
+
+    public void changeOperations(String hostname, UnaryOperator<NodeOperations> change)
+            throws InterruptedException {
+        changeSpec(hostname, spec -> spec.changeOperations(change));
     }
 
     /// Takes a node out of the cluster, whatever runs on it.

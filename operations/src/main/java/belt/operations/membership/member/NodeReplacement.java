@@ -2,27 +2,25 @@ package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.setting.NodeOperations;
+import belt.model.setting.NodeSettings;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
-import belt.operations.machines.node.AppliedEngine;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.JoinProblem;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.RollingOperation;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 
 /// Puts a machine in the place of a node: it joins with the node's labels and role, then the node's tasks move and the node
 /// leaves. Each step may be repeated, so that a second run finishes an interrupted one, wherever it ended.
@@ -62,18 +60,7 @@ public final class NodeReplacement {
 
     /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
     public static boolean isWorkedOn(NodeSummary node) {
-        return node.labels().keySet().stream()
-                .anyMatch(label ->
-                        label.equals(NodeLabels.REPLACES)
-                                || NodeLabels.OF_OPERATIONS.contains(label));
-    }
-
-    /// The names of the nodes whose place a node has taken.
-    ///
-    /// @param labels the node's
-    public static List<String> replacedBy(Map<String, String> labels) {
-        String names = labels.getOrDefault(NodeLabels.REPLACED, "");
-        return names.isEmpty() ? List.of() : List.of(names.split(","));
+        return node.operations().predecessor() != null || node.operations().interruptsNode();
     }
 
     /// Whether an earlier replacement has taken a node out of the cluster, and at most something small is left to do.
@@ -82,10 +69,9 @@ public final class NodeReplacement {
     /// @param old the name of the node that has left
     public static boolean isOver(MachineNodes nodes, String old, Machine next) {
         return nodes.find(next.name()).stream()
-                .map(node -> node.labels())
-                .anyMatch(labels ->
-                        old.equals(labels.get(NodeLabels.REPLACES))
-                                || replacedBy(labels).contains(old));
+                .map(NodeSummary::operations)
+                .anyMatch(
+                        state -> old.equals(state.predecessor()) || state.replaced().contains(old));
     }
 
     /// @param old the node that leaves
@@ -96,10 +82,10 @@ public final class NodeReplacement {
             throws InterruptedException {
         inheritEngine(old, next);
         progress.expect(2);
-        Map<String, String> place =
-                NodeLabels.without(
-                        NodeLabels.with(old.labels(), NodeLabels.REPLACES, old.hostname()),
-                        NodeLabels.OF_OPERATIONS);
+        NodeSettings place =
+                old.spec()
+                        .changeOperations(state -> state.withPredecessor(old.hostname()))
+                        .settings();
         RollingOperation.Step promote =
                 _ -> {
                     progress.state(next.name(), "promoting");
@@ -109,15 +95,15 @@ public final class NodeReplacement {
                 new Batch(List.of(next)),
                 List.of(
                         _ ->
-                                nodes.changeLabels(
-                                        old.hostname(),
-                                        labels ->
-                                                NodeLabels.with(
-                                                        labels,
-                                                        NodeLabels.REPLACED_BY,
-                                                        next.name())),
+                                nodes.changeOperations(
+                                        old.hostname(), state -> state.withSuccessor(next.name())),
                         _ -> join(next),
-                        _ -> nodes.changeLabels(next.name(), present -> merged(place, present)),
+                        _ ->
+                                nodes.changeSpec(
+                                        next.name(),
+                                        spec ->
+                                                spec.withSettings(
+                                                        spec.settings().inheriting(place))),
                         promote.onlyIf(old.manager()),
                         _ -> progress.done(next.name(), "is a " + old.roleText()),
                         _ -> {
@@ -131,11 +117,11 @@ public final class NodeReplacement {
 
     /// A node that already has engine options from the cluster file keeps them.
     private void inheritEngine(NodeSummary old, Machine next) throws InterruptedException {
-        String options = AppliedEngine.of(old.labels());
+        String options = old.spec().settings().engineOptions();
         if (!options.isEmpty()
                 && MachineNodes.of(cluster, nodes.list())
                         .find(next.name())
-                        .filter(node -> !AppliedEngine.of(node.labels()).isEmpty())
+                        .filter(node -> !node.spec().settings().engineOptions().isEmpty())
                         .isEmpty()) {
             progress.state(next.name(), "applying the engine options of " + old.hostname());
             provisioning.configureEngines(List.of(next), options);
@@ -155,29 +141,18 @@ public final class NodeReplacement {
     public void finish(String old, Machine next) throws InterruptedException {
         boolean replaces =
                 apis.machineNodes(nodes.list()).find(next.name()).stream()
-                        .anyMatch(node -> old.equals(node.labels().get(NodeLabels.REPLACES)));
+                        .anyMatch(node -> old.equals(node.operations().predecessor()));
         if (replaces) { // else the old machine may be in another cluster by now
             leave(old);
-            nodes.changeLabels(next.name(), labels -> inPlace(labels, old));
+            nodes.changeOperations(next.name(), state -> inPlace(state, old));
         }
         progress.done(old, "left the cluster");
     }
 
-    private static Map<String, String> inPlace(Map<String, String> labels, String old) {
-        var names = new LinkedHashSet<>(replacedBy(labels));
+    private static NodeOperations inPlace(NodeOperations state, String old) {
+        var names = new LinkedHashSet<>(state.replaced());
         names.add(old);
-        Map<String, String> changed =
-                NodeLabels.with(labels, NodeLabels.REPLACED, String.join(",", names));
-        changed.remove(NodeLabels.REPLACES);
-        return changed;
-    }
-
-    /// The old node's labels; those that the new one has already win.
-    private static Map<String, String> merged(
-            Map<String, String> labels, Map<String, String> present) {
-        var all = new LinkedHashMap<>(labels);
-        all.putAll(present);
-        return all;
+        return state.withReplaced(List.copyOf(names)).withPredecessor(null);
     }
 
     private NodeSummary requireMember(NodeChanges nodes, Machine machine)

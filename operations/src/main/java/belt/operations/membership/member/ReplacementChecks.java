@@ -10,7 +10,6 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.membership.join.JoinProblem;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.state.ClusterState;
@@ -32,14 +31,13 @@ public final class ReplacementChecks {
     ///
     /// @throws BeltException.Conflict if it does
     public void requireFree(NodeSummary old, Machine next) throws InterruptedException {
-        boolean begun = next.name().equals(old.labels().get(NodeLabels.REPLACED_BY));
+        boolean begun = next.name().equals(old.operations().successor());
         boolean serves =
                 !begun
                         && apis.findNode(apis.manager().client(), next.name()).stream()
                                 .filter(NodeSummary::ready)
-                                .map(node -> node.labels())
-                                .anyMatch(labels ->
-                                        !old.hostname().equals(labels.get(NodeLabels.REPLACES)));
+                                .map(NodeSummary::operations)
+                                .anyMatch(state -> !old.hostname().equals(state.predecessor()));
         if (serves) {
             throw new BeltException.Conflict(
                             SwarmProblem.OTHER_CLUSTER,

@@ -12,7 +12,6 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.node.NodeProvisioning;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Waits until machines that were down have recovered.
 public final class RecoveryWaiter {
@@ -132,16 +132,17 @@ public final class RecoveryWaiter {
     /// As {@link #asMembers}, for nodes whose containers run on while beltd restarts. The leader is told, so that it does not
     /// replace their tasks if the start is slow.
     Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
-        String restart = RandomId.next();
-        label(machines, spec -> spec.withLabel(NodeLabels.RESTARTING, restart));
+        announce(machines, RandomId.next());
         Map<String, BeltException> failed = asMembers(machines);
-        label(machines, spec -> spec.withoutLabel(NodeLabels.RESTARTING));
+        announce(machines, null);
         return failed;
     }
 
-    /// The update continues without the label, which also expires by itself.
-    private void label(List<Machine> machines, UnaryOperator<NodeSpec> edit)
+    /// The update continues without the announcement, which also expires by itself.
+    private void announce(List<Machine> machines, @Nullable String restart)
             throws InterruptedException {
+        UnaryOperator<NodeSpec> edit =
+                spec -> spec.changeOperations(state -> state.withRestart(restart));
         if (machines.isEmpty()) {
             return;
         }
@@ -153,7 +154,7 @@ public final class RecoveryWaiter {
                         .ifPresent(node -> client.nodes().change(node.id(), edit));
             }
         } catch (BeltException e) {
-            out.detail("label " + NodeLabels.RESTARTING + " was not changed: " + e.getMessage());
+            out.detail("the leader was not informed about the restart: " + e.getMessage());
         }
     }
 

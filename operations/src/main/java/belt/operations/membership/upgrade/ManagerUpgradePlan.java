@@ -11,7 +11,6 @@ import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.power.ResizePlan.Change;
 import belt.operations.workspace.cluster.ClusterProviders;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
@@ -154,7 +153,7 @@ public record ManagerUpgradePlan(
 
     /// Whether an earlier upgrade of it did not end.
     static boolean isMarked(NodeSummary node) {
-        return node.labels().containsKey(NodeLabels.UPGRADING);
+        return node.operations().upgrade() != null;
     }
 
     private static void requireManagers(List<Machine> machines, Set<String> managers) {
@@ -231,7 +230,7 @@ public record ManagerUpgradePlan(
     public static String resumeCommand(List<NodeSummary> nodes) {
         String plain = "belt manager upgrade";
         return nodes.stream()
-                .map(node -> node.labels().getOrDefault(NodeLabels.UPGRADING, ""))
+                .map(node -> Objects.requireNonNullElse(node.operations().upgrade(), ""))
                 .filter(command -> command.startsWith(plain) || command.startsWith("belt upgrade"))
                 .findFirst()
                 .orElseGet(() -> plain + " " + String.join(" ", interrupted(nodes)));

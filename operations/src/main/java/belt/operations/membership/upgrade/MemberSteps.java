@@ -14,7 +14,6 @@ import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.RollingOperation.Step;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -133,9 +132,7 @@ public record MemberSteps(
             });
             if (node.manager()) {
                 progress.state(node.hostname(), "demoting");
-                nodes.changeLabels(
-                        node.hostname(),
-                        labels -> NodeLabels.with(labels, NodeLabels.UPGRADING, command));
+                nodes.changeOperations(node.hostname(), state -> state.withUpgrade(command));
                 nodes.setRole(node.id(), false);
             }
         };
@@ -160,11 +157,8 @@ public record MemberSteps(
             nodes.setRole(node.id(), true);
             awaitReachable(node);
             // an interrupted run may have left the second
-            nodes.changeLabels(
-                    node.hostname(),
-                    labels ->
-                            NodeLabels.without(
-                                    labels, Set.of(NodeLabels.UPGRADING, NodeLabels.RESTARTING)));
+            nodes.changeOperations(
+                    node.hostname(), state -> state.withUpgrade(null).withRestart(null));
         };
     }
 

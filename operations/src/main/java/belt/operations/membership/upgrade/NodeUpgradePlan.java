@@ -9,7 +9,6 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
@@ -63,7 +62,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
 
         /// Whether an earlier upgrade did not see its beltd come back.
         private boolean restarting() {
-            return node.labels().containsKey(NodeLabels.RESTARTING);
+            return node.operations().restart() != null;
         }
 
         private boolean isNeeded() {

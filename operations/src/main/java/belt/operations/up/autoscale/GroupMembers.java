@@ -7,7 +7,6 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.NodeSpec;
 import belt.operations.access.api.Apis;
-import belt.operations.machines.node.AppliedEngine;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.Group;
@@ -73,7 +72,7 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
     void markEngines(Group group, List<String> names) throws InterruptedException {
         String options = group.machines().engineOptions();
         if (!options.isEmpty()) {
-            change(nodes(names), spec -> spec.withLabel(AppliedEngine.LABEL, options));
+            change(nodes(names), spec -> spec.withEngineOptions(options));
         }
     }
 

@@ -4,12 +4,12 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
+import belt.model.setting.NodeOperations.Retirement;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.machine.MachineRemover;
 import belt.operations.membership.member.Evacuation;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -28,26 +28,24 @@ public record GroupRemoval(
         Evacuation evacuation,
         MachineRemover remover,
         Set<String> vanished) {
-    private static final String DEAD = "dead";
-    private static final String IDLE = "idle";
 
     /// At once: a request names them all.
     private static final int MAX_DRAINED = 50;
 
     void removeDead(List<String> names) throws InterruptedException {
-        remove(mark(names, DEAD));
+        remove(mark(names, Retirement.DEAD));
     }
 
     void removeIdle(List<String> names) throws InterruptedException {
-        remove(mark(names, IDLE));
+        remove(mark(names, Retirement.IDLE));
     }
 
     /// They get no further tasks, so that what is found on them afterwards is all.
-    private List<String> mark(List<String> names, String why) throws InterruptedException {
+    private List<String> mark(List<String> names, Retirement why) throws InterruptedException {
         members.change(
                 members.nodes(names),
                 spec ->
-                        spec.withLabel(NodeLabels.RETIRING, why)
+                        spec.changeOperations(state -> state.withRetirement(why))
                                 .withAvailability(Availability.PAUSE));
         return names;
     }
@@ -128,11 +126,7 @@ public record GroupRemoval(
         var guard = new DataGuard(apis.manager().client(), room);
         guard.ask(nodes);
         return nodes.stream()
-                .filter(node ->
-                        !node.ready()
-                                || !node.labels()
-                                        .getOrDefault(NodeLabels.RETIRING, "")
-                                        .equals(DEAD))
+                .filter(node -> !node.ready() || node.operations().retirement() != Retirement.DEAD)
                 .filter(node ->
                         guard.findReason(node, existing.get(mapping.nameOf(node))).isEmpty())
                 .toList();
@@ -142,8 +136,8 @@ public record GroupRemoval(
         members.change(
                 nodes,
                 spec ->
-                        spec.withoutLabel(NodeLabels.RETIRING)
-                                .withoutLabel(NodeLabels.EVACUATED)
+                        spec.changeOperations(
+                                        state -> state.withRetirement(null).withEvacuated(null))
                                 .withAvailability(Availability.ACTIVE));
     }
 }

@@ -15,7 +15,6 @@ import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineListing;
-import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -240,26 +238,22 @@ public final class GroupSurvey {
         return free;
     }
 
-    private static Map<String, String> labels(NodeSummary node) {
-        return node.labels();
-    }
-
     private static boolean isInOperation(NodeSummary node) {
-        return !Collections.disjoint(labels(node).keySet(), NodeLabels.OF_OPERATIONS);
+        return node.operations().interruptsNode();
     }
 
     static boolean serves(NodeSummary node) {
         return node.ready()
                 && node.availability() == Availability.ACTIVE
                 && !isInOperation(node)
-                && !labels(node).containsKey(NodeLabels.RETIRING);
+                && node.operations().retirement() == null;
     }
 
     private static boolean isLost(NodeSummary node) {
         return DataGuard.isDown(node)
                 && node.availability() == Availability.ACTIVE
                 && !isInOperation(node)
-                && !labels(node).containsKey(NodeLabels.RETIRING);
+                && node.operations().retirement() == null;
     }
 
     /// Providers limit requests, and a listing costs one for each page. So they are asked when nodes have come, gone or failed, and now
@@ -363,7 +357,7 @@ public final class GroupSurvey {
     }
 
     private static boolean isLabelled(Group group, NodeSummary node) {
-        return labels(node).keySet().containsAll(group.machines().labels().keySet());
+        return node.labels().keySet().containsAll(group.machines().labels().keySet());
     }
 
     /// Gives the members of a group their states.
@@ -424,7 +418,7 @@ public final class GroupSurvey {
         }
 
         private Member.State state(NodeSummary node, boolean gone, boolean stopped) {
-            if (labels(node).containsKey(NodeLabels.RETIRING)) {
+            if (node.operations().retirement() != null) {
                 return Member.State.RETIRING;
             }
             if (gone && lasts(downSince, node.id(), SETTLING)) {

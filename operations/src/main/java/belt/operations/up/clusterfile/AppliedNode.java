@@ -2,7 +2,7 @@ package belt.operations.up.clusterfile;
 
 import belt.client.JsonObject;
 import belt.model.group.GroupLabels;
-import belt.operations.machines.node.AppliedEngine;
+import belt.model.setting.NodeSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -75,9 +75,8 @@ public record AppliedNode(boolean manager, Set<String> labels) {
 
     /// The labels that are meant for people.
     public static Map<String, String> visible(Map<String, String> all) {
-        var visible = new LinkedHashMap<>(all);
+        var visible = new LinkedHashMap<>(new NodeSettings(all).withEngineOptions("").toMap());
         visible.remove(LABEL);
-        visible.remove(AppliedEngine.LABEL);
         visible.remove(GroupLabels.PROGRAM);
         return visible;
     }
