@@ -1,13 +1,10 @@
 package belt.operations.up;
 
-import belt.model.ServiceSpec;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The differences between a cluster's file, with the compose files that it names, and the current state.
@@ -59,32 +56,15 @@ public record Comparison(
 
     /// The plans of the stacks and of the file's own services, in the order of execution.
     List<StackPlan> servicePlans() {
-        var own = new ArrayList<StackStep>();
-        for (UpStep step : steps) {
-            switch (step) {
-                case UpStep.CreateService(var service) ->
-                        own.add(new StackStep.CreateService(service.wanted()));
-                case UpStep.UpdateService(var id, var service, _) -> {
-                    ServiceSpec live =
-                            Objects.requireNonNull(currentState.services().get(service.name()))
-                                    .live();
-                    own.add(
-                            new StackStep.UpdateService(
-                                    id, ServiceMarks.merged(live, service).spec(), List.of()));
-                }
-                case UpStep.RemoveService(var id, var name) ->
-                        own.add(new StackStep.RemoveService(id, name));
-                default -> {}
-            }
-        }
         var plans = new ArrayList<>(stacks);
-        plans.add(stacksFirst ? plans.size() : 0, new StackPlan("", own));
+        plans.addAll(stacksFirst ? plans.size() : 0, UpStep.deployments(steps).toList());
         return plans;
     }
 
     public List<PlannedChange> planned() {
         return Stream.concat(
-                        steps.stream().map(UpStep::planned), ComposePart.planned(stacks).stream())
+                        steps.stream().flatMap(step -> step.lines().stream()),
+                        ComposePart.planned(stacks).stream())
                 .map(PlannedChange::aligned)
                 .toList();
     }

@@ -17,6 +17,7 @@ import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.SpecHash;
 import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -247,7 +248,7 @@ public final class ComposePart {
 
     /// The steps in a cluster that does not exist yet.
     public List<StackPlan> planNew() {
-        return application.stream().map(each -> each.planNew(FileClaims.nodes(file))).toList();
+        return application.stream().map(each -> each.planNew(FileServices.nodes(file))).toList();
     }
 
     /// What differs between the files and the cluster. Changes nothing.
@@ -255,6 +256,7 @@ public final class ComposePart {
     /// @param currentState with the stack
     public List<StackPlan> plan(Apis apis, CurrentState currentState) throws InterruptedException {
         if (currentState.nodes().isEmpty()) {
+            spec.ifPresent(stack -> StackChecks.checkContainers(stack, LiveStack.NOTHING));
             return planNew();
         }
         boolean former =
@@ -282,7 +284,7 @@ public final class ComposePart {
                     new StackPlanner.Options(
                             StackPlan.Leftovers.REMOVE_OWN,
                             Images.Resolve.CHANGED,
-                            FileClaims.nodes(file),
+                            FileServices.nodes(file),
                             service ->
                                     removed.contains(service.name())
                                             || service.labels().containsKey(SpecHash.LABEL));
@@ -291,14 +293,19 @@ public final class ComposePart {
         return plans;
     }
 
-    /// Whether a service of the cluster's file needs a port that one of a stack still has.
+    /// Whether a service of the cluster's file needs a port or a name that one of a stack still has.
     public boolean givesPorts(CurrentState currentState) {
         Set<String> wanted = new HashSet<>();
-        file.services().forEach(service -> wanted.addAll(StackChecks.ports(service.wanted())));
+        for (ClusterFile.Service service : file.services()) {
+            wanted.add(service.name());
+            wanted.addAll(StackChecks.ports(service.wanted()));
+        }
         return currentState.services().entrySet().stream()
                 .filter(each -> isOurs(each.getKey(), each.getValue().live().labels()))
-                .flatMap(each -> PublishedPort.in(each.getValue().live()).stream())
-                .anyMatch(port -> !port.host() && wanted.contains(port.key()));
+                .anyMatch(each ->
+                        wanted.contains(each.getKey())
+                                || StackChecks.ports(each.getValue().live()).stream()
+                                        .anyMatch(wanted::contains));
     }
 
     /// What changes, and what stays for a reason.

@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
 import belt.model.setting.NodeSettings;
+import belt.operations.applications.stack.SpecHash;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +61,7 @@ public record CurrentState(
     /// @param live what it is
     /// @param running how many of its tasks run
     /// @param desired how many shall
-    public record PresentService(
-            String id, ServiceSpec live, long running, long desired, boolean pausedByObstacle) {
+    public record PresentService(String id, ServiceSpec live, long running, long desired) {
         /// Whether an `up` made it.
         boolean ours() {
             return live.labels().containsKey(SpecHash.LABEL);

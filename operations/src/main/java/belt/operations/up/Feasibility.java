@@ -1,12 +1,10 @@
 package belt.operations.up;
 
-import belt.client.Preflight;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.model.ServiceSpec;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.stack.StackChecks;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.file.FileProblem;
@@ -35,7 +33,7 @@ public final class Feasibility {
         List<Candidate> nodes = nodes(file, currentState);
         for (ClusterFile.Service service : file.services()) {
             ServiceSpec wanted = service.wanted();
-            validate(service, currentState);
+
             List<Candidate> able =
                     nodes.stream().filter(node -> wanted.exec() || node.engine()).toList();
             if (able.isEmpty()) {
@@ -67,20 +65,6 @@ public final class Feasibility {
                                 + room
                                 + (room == 1 ? " node" : " nodes"));
             }
-        }
-    }
-
-    /// Runs the manager's validation on the spec that would be sent.
-    private static void validate(ClusterFile.Service service, CurrentState currentState) {
-        String place = service.where() + ": service " + service.name();
-        CurrentState.PresentService present = currentState.services().get(service.name());
-        ServiceSpec spec =
-                present == null
-                        ? service.wanted()
-                        : ServiceMarks.merged(present.live(), service).spec();
-        StackChecks.at(place, () -> Preflight.check(spec));
-        if (present != null) {
-            StackChecks.requireSameMode(place, present.live(), spec);
         }
     }
 

@@ -1,9 +1,14 @@
 package belt.operations.up;
 
+import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.PortExposure;
+import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,25 +20,42 @@ record FileSteps(
         PoolCheck pool,
         SizeNames sizes,
         UnfinishedOrders orders,
-        Reporter out) {
+        StackPlanner planner) {
     List<UpStep> plan(ClusterFile file, CurrentState current) throws InterruptedException {
         Feasibility.check(file.largest(), current);
-        for (ClusterFile.Service service : file.services()) {
-            var present = current.services().get(service.name());
-            PortExposure.of(service.wanted(), present == null ? List.of() : present.live().ports())
-                    .warnings()
-                    .forEach(out::warnOnce);
-        }
         cpus.check(file, current);
         boolean grows =
                 !current.nodes().isEmpty() && !current.nodes().keySet().containsAll(file.names());
         sites.check(file, current, grows ? apis.manager().client().nodes().list() : List.of());
-        FileClaims claims = FileClaims.of(file, current, apis);
-        claims.plan().notices().forEach(out::warn);
         List<UpStep> steps =
-                claims.addTo(UpPlanner.plan(claims.file(), current, sizes.of(file, current)));
+                UpPlanner.plan(file, current, sizes.of(file, current), services(file, current));
         pool.check(file, steps, current);
         return Stream.concat(orders.cancellations(file, current, steps).stream(), steps.stream())
                 .toList();
+    }
+
+    /// @param current without the services of the file's stack, whose ports were compared when the files were read
+    private StackPlan services(ClusterFile file, CurrentState current) throws InterruptedException {
+        StackSpec wanted = FileServices.convert(file);
+        if (UpPlanner.isOutOfSight(file, current)
+                || (file.services().isEmpty()
+                        && current.services().values().stream()
+                                .noneMatch(CurrentState.PresentService::ours))) {
+            return new StackPlan("", List.of());
+        }
+        if (current.nodes().isEmpty()) {
+            StackChecks.checkContainers(wanted, LiveStack.NOTHING);
+            return planner.planNew(wanted, FileServices.nodes(file));
+        }
+        ClusterClient manager = apis.recentManager();
+        return planner.plan(
+                manager,
+                wanted,
+                LiveStack.of(manager),
+                new StackPlanner.Options(
+                        StackPlan.Leftovers.PRUNE,
+                        Images.Resolve.CHANGED,
+                        FileServices.nodes(file),
+                        service -> !current.services().containsKey(service.name())));
     }
 }

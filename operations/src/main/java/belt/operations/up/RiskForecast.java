@@ -40,7 +40,8 @@ record RiskForecast(
         ClusterClient client = apis.manager().client();
         MachineNodes nodes = MachineNodes.of(cluster, client.nodes().list());
         Forecast forecast = Forecast.of(client).reassigningClaims();
-        changeServices(forecast, steps, stacks);
+        Stream.concat(UpStep.deployments(steps), stacks.stream())
+                .forEach(plan -> plan.applyTo(forecast));
         changeNodes(forecast, steps, nodes);
         return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
     }
@@ -57,20 +58,6 @@ record RiskForecast(
         Managers managers = search.all();
         return new UpRisks(
                 outages.apply(managers, removed).ofRemoval(), managers.lossWithout(removed));
-    }
-
-    private static void changeServices(
-            Forecast forecast, List<UpStep> steps, List<StackPlan> stacks) {
-        only(UpStep.RemoveService.class, steps).forEach(step -> forecast.removeService(step.id()));
-        only(UpStep.UpdateService.class, steps)
-                .forEach(step ->
-                        forecast.changeService(
-                                step.id(),
-                                spec -> ServiceMarks.merged(spec, step.service()).spec()));
-        only(UpStep.OfClaims.class, steps).forEach(step -> step.plan().applyTo(forecast));
-        only(UpStep.CreateService.class, steps)
-                .forEach(step -> forecast.addService(step.service().wanted()));
-        stacks.forEach(stack -> stack.applyTo(forecast));
     }
 
     private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {

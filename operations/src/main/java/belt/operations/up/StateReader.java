@@ -201,8 +201,7 @@ public record StateReader(
                             service.id(),
                             service.spec().withNetworkNames(networks),
                             service.running(),
-                            service.running() + service.missing(),
-                            service.isPausedByObstacle()));
+                            service.running() + service.missing()));
         }
         return services;
     }

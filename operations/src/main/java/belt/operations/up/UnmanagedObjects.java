@@ -5,6 +5,7 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.model.group.GroupLabels;
 import belt.model.route.ProxyLabels;
+import belt.operations.applications.stack.Reconciler;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.PlannedChange;
@@ -49,7 +50,10 @@ public final class UnmanagedObjects {
                             && !ProxyLabels.isProxy(service.live().labels())) {
                         kept.add(PlannedChange.keep("service", name, FOREIGN));
                     } else if (spec != null) {
-                        List<String> words = ServiceMarks.merged(service.live(), spec).foreign();
+                        List<String> words =
+                                Reconciler.reconcile(
+                                                service.live(), spec.wanted(), spec.ownership())
+                                        .foreign();
                         if (!words.isEmpty()) {
                             kept.add(
                                     PlannedChange.keep(

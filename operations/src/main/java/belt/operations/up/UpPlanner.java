@@ -2,12 +2,11 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
-import belt.operations.applications.stack.StackStep;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.StoppedMachines;
-import belt.operations.workspace.plan.Phrase;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -26,13 +25,11 @@ public final class UpPlanner {
 
     /// The steps from the current state to what the file asks for, in the order to do them; empty if nothing differs.
     ///
-    /// @throws BeltException.InvalidInput for a change that requires rebuilding a machine
-    public static List<UpStep> plan(ClusterFile file, CurrentState currentState) {
-        return plan(file, currentState, Set.of());
-    }
-
     /// @param fitting the machines that have their group's size under another name
-    static List<UpStep> plan(ClusterFile file, CurrentState currentState, Set<String> fitting) {
+    /// @param services the deployment of the file's own services
+    /// @throws BeltException.InvalidInput for a change that requires rebuilding a machine
+    static List<UpStep> plan(
+            ClusterFile file, CurrentState currentState, Set<String> fitting, StackPlan services) {
         var steps = new ArrayList<UpStep>();
         for (ClusterFile.Machines group : file.machines()) {
             for (String name : group.names()) {
@@ -51,7 +48,9 @@ public final class UpPlanner {
             adjust(group, currentState, steps);
             engines(group, currentState, steps);
         }
-        services(file, currentState, steps);
+        if (services.changes()) {
+            steps.add(new UpStep.Deploy(services));
+        }
         removals(file, currentState, steps);
         return List.copyOf(steps);
     }
@@ -252,32 +251,6 @@ public final class UpPlanner {
     /// The file decides a role only if it names it or named it before.
     private static boolean decidesRole(ClusterFile.Machines group, CurrentState.PresentNode node) {
         return group.roleGiven() || AppliedNode.of(node.labels()).manager();
-    }
-
-    private static void services(ClusterFile file, CurrentState currentState, List<UpStep> steps) {
-        // first, since a new service may need the port of a removed one
-        List<String> specified = file.services().stream().map(ClusterFile.Service::name).toList();
-        new TreeMap<>(currentState.services())
-                .forEach((name, service) -> {
-                    if (service.ours() && !specified.contains(name)) {
-                        steps.add(new UpStep.RemoveService(service.id(), name));
-                    }
-                });
-        steps.addAll(PortOwners.releases(file, currentState));
-        for (ClusterFile.Service spec : file.services()) {
-            CurrentState.PresentService service = currentState.services().get(spec.name());
-            if (service == null) {
-                steps.add(new UpStep.CreateService(spec));
-                continue;
-            }
-            List<Phrase> changes = ServiceMarks.merged(service.live(), spec).changes();
-            if (changes.isEmpty() && service.pausedByObstacle()) {
-                changes = List.of(StackStep.UpdateService.RESUME);
-            }
-            if (!changes.isEmpty()) {
-                steps.add(new UpStep.UpdateService(service.id(), spec, changes));
-            }
-        }
     }
 
     private static void removals(ClusterFile file, CurrentState currentState, List<UpStep> steps) {

@@ -1,16 +1,12 @@
 package belt.operations.up;
 
-import belt.client.PublishedPort;
+import belt.client.ResourceClient;
 import belt.core.Secret;
 import belt.core.Words;
-import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
-import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.stack.ServicePhrases;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackStep;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
@@ -25,9 +21,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One change that `up` makes. Each can be repeated, so a second run completes an interrupted one.
 public sealed interface UpStep extends Step<UpTarget> {
+    /// What the printed plan shows for this step.
+    default List<PlannedChange> lines() {
+        return List.of(planned());
+    }
+
+    /// The deployments among some steps.
+    static Stream<StackPlan> deployments(List<UpStep> steps) {
+        return steps.stream()
+                .flatMap(step ->
+                        step instanceof Deploy(var plan) ? Stream.of(plan) : Stream.empty());
+    }
+
     /// A step that adds machines to the {@link ProvisioningBatch}. Consecutive ones run in parallel.
     sealed interface Provisioning extends UpStep {}
 
@@ -206,7 +215,9 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.services().configureProxy(settings);
+            ResourceClient resources = target.apis().manager().client().resources();
+            resources.requireSupport(ProxySettings.KIND, "proxy settings");
+            resources.put(ProxySettings.KIND, ProxySettings.NAME, settings);
         }
     }
 
@@ -282,73 +293,21 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    record CreateService(ClusterFile.Service service) implements UpStep {
+    /// Deploys the file's own services, after nodes have joined and before any is removed.
+    record Deploy(StackPlan plan) implements UpStep {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("service", service.name(), describe(service.wanted()));
+            return PlannedChange.update("services", "", "");
+        }
+
+        @Override
+        public List<PlannedChange> lines() {
+            return ComposePart.planned(List.of(plan));
         }
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.services().createService(service);
-        }
-    }
-
-    /// Releases ports of a service for another one: a port belongs to one service at a time.
-    record ReleasePorts(String id, String name, List<String> ports) implements UpStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.update(
-                    "service", name, Phrase.of("service.release-ports", "gives up {0}", ports));
-        }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.services().releasePorts(id, ports);
-        }
-    }
-
-    /// @param differences what differs, for the plan
-    record UpdateService(String id, ClusterFile.Service service, List<Phrase> differences)
-            implements UpStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.update("service", service.name(), Phrase.value(differences))
-                    .binding(id);
-        }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.services().updateService(id, service);
-        }
-    }
-
-    /// A step for the claims of the file's own services.
-    record OfClaims(StackStep step) implements UpStep {
-        StackPlan plan() {
-            return new StackPlan("", List.of(step));
-        }
-
-        @Override
-        public PlannedChange planned() {
-            return step.planned();
-        }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.stacks().deploy(plan());
-        }
-    }
-
-    record RemoveService(String id, String name) implements UpStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.remove("service", name, "").binding(id);
-        }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.services().removeService(id);
+            target.deployment().execute(plan, List.of());
         }
     }
 
@@ -546,13 +505,5 @@ public sealed interface UpStep extends Step<UpTarget> {
         public void execute(UpTarget target) throws InterruptedException {
             target.alerts().remove(name);
         }
-    }
-
-    private static Phrase describe(ServiceSpec wanted) {
-        return Phrase.list(
-                SpecDiff.program(wanted),
-                ServicePhrases.replicas(wanted),
-                PublishedPort.in(wanted),
-                ServicePhrases.privatePorts(wanted));
     }
 }

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
-import belt.operations.applications.deploy.Deployer;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.Deployment;
 
 /// The parts of a cluster that {@link UpStep}s change.
 public record UpTarget(
@@ -9,8 +10,8 @@ public record UpTarget(
         ServerCheck servers,
         Teardown removal,
         MemberChanges members,
-        ClusterChanges services,
-        Deployer stacks,
+        Apis apis,
+        Deployment deployment,
         FileRules firewalls,
         GroupSetup groups,
         AlertsPart alerts) {}

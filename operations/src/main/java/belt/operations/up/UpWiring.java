@@ -5,6 +5,9 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Deployment;
+import belt.operations.applications.stack.ImageLogins;
+import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.StackPlanner;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
@@ -80,7 +83,7 @@ public final class UpWiring {
             OperationRecorder recorder,
             Supplier<Progress> display) {
         return new UpRunner(
-                progress -> target(file, compose, quote, recorder.command(), progress),
+                progress -> target(file, compose, deployment, quote, recorder.command(), progress),
                 deployment,
                 applications.claimReassigner(),
                 recorder,
@@ -89,7 +92,12 @@ public final class UpWiring {
     }
 
     private UpTarget target(
-            ClusterFile file, ComposePart compose, Quote quote, String again, Progress progress) {
+            ClusterFile file,
+            ComposePart compose,
+            Deployment deployment,
+            Quote quote,
+            String again,
+            Progress progress) {
         Apis apis = access.apis();
         Inventory inventory = context.cluster().inventory();
         var nodes = membership.nodeChanges();
@@ -129,8 +137,8 @@ public final class UpWiring {
                         nodes,
                         membership.evacuation(),
                         progress),
-                new ClusterChanges(apis),
-                applications.deployer(),
+                apis,
+                deployment,
                 fileRules(file, compose),
                 new GroupSetup(
                         inventory,
@@ -162,7 +170,12 @@ public final class UpWiring {
                         new SizeNames(workspace.providers()),
                         new UnfinishedOrders(
                                 machines.creations(Progress.NONE), machines.creator(Progress.NONE)),
-                        context.out());
+                        new StackPlanner(
+                                context.out(),
+                                new Images(
+                                        context.out(),
+                                        ImageLogins.NONE,
+                                        context.environment().clock())));
         var risks =
                 new RiskForecast(
                         context.cluster(),

@@ -54,7 +54,8 @@ class ReleasedSpecsTest {
         assertThat(file.services()).hasSize(4);
         for (ClusterFile.Service service : file.services()) {
             ServiceSpec live = received(stored(service.name()));
-            Reconciler.Result result = ServiceMarks.merged(live, service);
+            Reconciler.Result result =
+                    Reconciler.reconcile(live, service.wanted(), service.ownership());
             assertThat(result.changes()).isEmpty();
             assertThat(result.foreign()).isEmpty();
             assertThat(result.spec()).isEqualTo(live);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.model.ServiceSpec;
 import belt.operations.applications.stack.Reconciler;
+import belt.operations.applications.stack.SpecHash;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
 import belt.operations.workspace.plan.Phrase;
@@ -29,17 +30,16 @@ class ServiceMarksTest {
     void whatSomebodyElseSetStays() throws Exception {
         ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, ports: ['8080:80']}");
         ServiceSpec live =
-                ServiceMarks.marked(wanted)
+                marked(wanted)
                         .changeContainer(container -> container.env(List.of("DEBUG=secret", "A=1")))
                         .withConstraints(List.of("node.role == worker"))
                         .withReplicas(7);
-        Reconciler.Result same = ServiceMarks.merged(live, wanted);
+        Reconciler.Result same = merged(live, wanted);
         assertThat(same.changes()).isEmpty();
         assertThat(same.foreign())
                 .containsExactly("replicas 7", "env DEBUG", "constraints node.role==worker");
 
-        Reconciler.Result other =
-                ServiceMarks.merged(live, wanted("{image: 'hello:2', env: {A: '2', B: x}}"));
+        Reconciler.Result other = merged(live, wanted("{image: 'hello:2', env: {A: '2', B: x}}"));
         assertThat(other.changes())
                 .map(Phrase::text)
                 .containsExactly("image hello → hello:2", "env ~A +B", "ports -8080:80/tcp");
@@ -52,11 +52,11 @@ class ServiceMarksTest {
     @Test
     void whatTheFileNamesIsTheFiles() throws Exception {
         ClusterFile.Service wanted = wanted("{image: hello, replicas: 4, memory: 64mb}");
-        ServiceSpec live = ServiceMarks.marked(wanted).withReplicas(9);
-        assertThat(ServiceMarks.merged(live, wanted).changes())
+        ServiceSpec live = marked(wanted).withReplicas(9);
+        assertThat(merged(live, wanted).changes())
                 .map(Phrase::text)
                 .containsExactly("replicas 9 → 4");
-        assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+        assertThat(merged(live, wanted("{image: hello}")).changes())
                 .map(Phrase::text)
                 .containsExactly("replicas 9 → 1", "memory 67108864 → 0");
     }
@@ -66,9 +66,8 @@ class ServiceMarksTest {
         ClusterFile.Service wanted = wanted("{image: hello}");
         for (String written : List.of("hello:latest", "hello:latest@sha256:0a1b", "hello")) {
             ServiceSpec live =
-                    ServiceMarks.marked(wanted)
-                            .changeContainer(container -> container.image(written));
-            assertThat(ServiceMarks.merged(live, wanted).changes()).as(written).isEmpty();
+                    marked(wanted).changeContainer(container -> container.image(written));
+            assertThat(merged(live, wanted).changes()).as(written).isEmpty();
         }
     }
 
@@ -76,10 +75,12 @@ class ServiceMarksTest {
     @Test
     void aServiceWithTheHashAloneIsWhollyTheFiles() {
         ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, labels: {team: a}}");
-        var labels = new LinkedHashMap<>(Map.of("team", "a", SpecHash.LABEL, SpecHash.of(wanted)));
-        ServiceSpec live = ServiceMarks.marked(wanted).withLabels(labels);
-        assertThat(ServiceMarks.merged(live, wanted).changes()).isEmpty();
-        assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+        var labels =
+                new LinkedHashMap<>(
+                        Map.of("team", "a", SpecHash.LABEL, SpecHash.of(wanted.wanted())));
+        ServiceSpec live = marked(wanted).withLabels(labels);
+        assertThat(merged(live, wanted).changes()).isEmpty();
+        assertThat(merged(live, wanted("{image: hello}")).changes())
                 .map(Phrase::text)
                 .containsExactly("labels -team", "env -A");
     }
@@ -90,11 +91,11 @@ class ServiceMarksTest {
                 wanted("{image: hello, env: {A: '1'}, constraints: [node.role==worker]}");
         ClusterFile.Service second =
                 wanted("{image: hello, ports: [80, '53:53/udp@host'], cpus: 0.5}");
-        Reconciler.Result merge = ServiceMarks.merged(ServiceMarks.marked(first), second);
+        Reconciler.Result merge = merged(marked(first), second);
         assertThat(merge.changes()).hasSize(4);
         ServiceSpec read = merge.spec();
-        assertThat(ServiceMarks.merged(read, second).changes()).isEmpty();
-        assertThat(ServiceMarks.merged(read, second).foreign()).isEmpty();
+        assertThat(merged(read, second).changes()).isEmpty();
+        assertThat(merged(read, second).foreign()).isEmpty();
     }
 
     @Test
@@ -105,7 +106,7 @@ class ServiceMarksTest {
                         {image: hello, user: app, environment: {A: '1'}, networks: [back], secrets: [token], volumes: ['data:/data'],
                             healthcheck: {test: 'true', interval: 5s}, ports: ['8000-8001:80-81'], deploy: {replicas: 3, update_config: {order: start-first}}}\
                         """);
-        ServiceSpec made = ServiceMarks.marked(first);
+        ServiceSpec made = marked(first);
         assertThat(made.replicas()).isEqualTo(3);
         assertThat(made.env()).containsExactly("A=1");
         assertThat(made.ports()).hasSize(2);
@@ -113,9 +114,9 @@ class ServiceMarksTest {
                 .contains("\"Target\":\"back\"", "\"SecretName\":\"token\"", "\"Source\":\"data\"")
                 .doesNotContain("com.docker.stack");
         ServiceSpec live = made.changeContainer(container -> container.hostname("by-hand"));
-        assertThat(ServiceMarks.merged(live, first).changes()).isEmpty();
+        assertThat(merged(live, first).changes()).isEmpty();
         Reconciler.Result second =
-                ServiceMarks.merged(
+                merged(
                         live,
                         wanted(
                                 "{image: hello, replicas: 3, user: other, env: {A: '1'}, networks: [back], volumes: ['data:/data'], ports: ['8000:80', '8001:81']}"));
@@ -140,8 +141,8 @@ class ServiceMarksTest {
     @Test
     void aNewDigestInTheFileIsAChange() {
         assertThat(
-                        ServiceMarks.merged(
-                                        ServiceMarks.marked(wanted("{image: 'hello@sha256:0a'}")),
+                        merged(
+                                        marked(wanted("{image: 'hello@sha256:0a'}")),
                                         wanted("{image: 'hello@sha256:0b'}"))
                                 .spec()
                                 .image())
@@ -151,9 +152,8 @@ class ServiceMarksTest {
     @Test
     void aKeyThatSpellsOutTheDefaultIsStillTheFiles() {
         ClusterFile.Service wanted = wanted("{image: hello, read_only: false}");
-        ServiceSpec live =
-                ServiceMarks.marked(wanted).changeContainer(container -> container.readOnly(true));
-        assertThat(ServiceMarks.merged(live, wanted).changes())
+        ServiceSpec live = marked(wanted).changeContainer(container -> container.readOnly(true));
+        assertThat(merged(live, wanted).changes())
                 .map(Phrase::text)
                 .containsExactly("without read_only");
     }
@@ -162,18 +162,26 @@ class ServiceMarksTest {
     void aPortWithAnAddressIsPublicOnlyWhereItAlreadyWas() {
         ClusterFile.Service file =
                 wanted("{image: hello, ports: ['127.0.0.1:81:81', '[::1]:82:82']}");
-        ServiceSpec fresh = ServiceMarks.marked(file);
+        ServiceSpec fresh = marked(file);
         assertThat(fresh.ports()).isEmpty();
         assertThat(fresh.privatePorts()).hasSize(2);
-        assertThat(ServiceMarks.merged(fresh, file).changes()).isEmpty();
+        assertThat(merged(fresh, file).changes()).isEmpty();
 
-        ServiceSpec live = ServiceMarks.marked(wanted("{image: hello, ports: ['81:81']}"));
-        ServiceSpec merged = ServiceMarks.merged(live, file).spec();
+        ServiceSpec live = marked(wanted("{image: hello, ports: ['81:81']}"));
+        ServiceSpec merged = merged(live, file).spec();
         assertThat(merged.ports()).isEqualTo(live.ports());
         assertThat(merged.privatePorts()).hasToString("[[::1]:82:82/tcp]");
 
-        ServiceSpec removed = ServiceMarks.merged(merged, wanted("{image: hello}")).spec();
+        ServiceSpec removed = merged(merged, wanted("{image: hello}")).spec();
         assertThat(removed.ports()).isEmpty();
         assertThat(removed.privatePorts()).isEmpty();
+    }
+
+    private static ServiceSpec marked(ClusterFile.Service service) {
+        return service.ownership().initial(service.wanted());
+    }
+
+    private static Reconciler.Result merged(ServiceSpec live, ClusterFile.Service service) {
+        return Reconciler.reconcile(live, service.wanted(), service.ownership());
     }
 }

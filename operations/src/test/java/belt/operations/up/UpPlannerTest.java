@@ -3,10 +3,15 @@ package belt.operations.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.JsonObject;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
 import belt.model.setting.NodeSettings;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.SpecHash;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -14,6 +19,7 @@ import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
+import belt.spec.json.SpecCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +78,9 @@ class UpPlannerTest {
                                 spec.name(),
                                 new CurrentState.PresentService(
                                         "id-" + spec.name(),
-                                        ServiceMarks.marked(spec),
+                                        spec.ownership().initial(spec.wanted()),
                                         1,
-                                        1,
-                                        false)));
+                                        1)));
         return new CurrentState(
                 machines,
                 machines.keySet(),
@@ -87,12 +92,15 @@ class UpPlannerTest {
     }
 
     private static List<String> lines(List<UpStep> steps) {
-        return steps.stream().map(step -> step.planned().aligned().line()).toList();
+        return steps.stream()
+                .flatMap(step -> step.lines().stream())
+                .map(each -> each.aligned().line())
+                .toList();
     }
 
     @Test
     void makesEverythingFromNothing() {
-        assertThat(lines(UpPlanner.plan(file(FILE), CurrentState.NOTHING)))
+        assertThat(lines(plan(file(FILE), CurrentState.NOTHING)))
                 .containsExactly(
                         "+ machine  m1, m2, m3  local 1gb",
                         "+ machine  w1, w2  local 512mb",
@@ -109,7 +117,7 @@ class UpPlannerTest {
     @Test
     void hasNothingToDoWhereAllIsAsWished() {
         ClusterFile file = file(FILE);
-        assertThat(UpPlanner.plan(file, asWished(file))).isEmpty();
+        assertThat(plan(file, asWished(file))).isEmpty();
     }
 
     @Test
@@ -122,7 +130,7 @@ class UpPlannerTest {
                                         "m[1:3]', role: manager, size: 1gb}",
                                         "m1', role: manager, size: 1gb}\n  - {name: m2, size: 1gb}")
                                 .replace("replicas: 4", "replicas: 6"));
-        assertThat(lines(UpPlanner.plan(after, asWished(before))))
+        assertThat(lines(plan(after, asWished(before))))
                 .containsExactly(
                         "+ machine  w3  local 512mb",
                         "+ node     w3  engine, beltd",
@@ -140,7 +148,7 @@ class UpPlannerTest {
         CurrentState currentState = asWished(file);
         var machines = new HashMap<>(currentState.machines());
         machines.put("w2", machine("w2", "512mb", MachineState.STOPPED));
-        assertThat(lines(UpPlanner.plan(file, with(currentState, machines, currentState.nodes()))))
+        assertThat(lines(plan(file, with(currentState, machines, currentState.nodes()))))
                 .containsExactly("~ machine  w2  start");
     }
 
@@ -157,7 +165,7 @@ class UpPlannerTest {
                         false,
                         Availability.ACTIVE,
                         new NodeSettings(Map.of("tier", "web"))));
-        assertThat(lines(UpPlanner.plan(file, with(currentState, currentState.machines(), nodes))))
+        assertThat(lines(plan(file, with(currentState, currentState.machines(), nodes))))
                 .containsExactly("~ node     w1  repair: does not answer");
     }
 
@@ -177,7 +185,7 @@ class UpPlannerTest {
                         Map.of(),
                         Map.of());
         assertThat(UpPlanner.isOutOfSight(file, unseen)).isTrue();
-        assertThat(lines(UpPlanner.plan(file, unseen)))
+        assertThat(lines(plan(file, unseen)))
                 .containsExactly("~ machine  m1  start", "+ node     m2, m3  engine, beltd");
         assertThat(UpPlanner.isOutOfSight(file, CurrentState.NOTHING)).isFalse();
     }
@@ -188,7 +196,7 @@ class UpPlannerTest {
                 "  a: {image: hello, ports: ['80:80']}\n  b: {image: hello, ports: ['81:80']}\n";
         String before = FILE.substring(0, FILE.indexOf("  web:")) + services;
         String after = before.replace("'80:80'", "'82:80'").replace("'81:80'", "'80:80'");
-        assertThat(lines(UpPlanner.plan(file(after), asWished(file(before)))))
+        assertThat(lines(plan(file(after), asWished(file(before)))))
                 .containsExactly(
                         "~ service  a  gives up 80/tcp",
                         "~ service  a  ports -80:80/tcp +82:80/tcp",
@@ -208,8 +216,7 @@ class UpPlannerTest {
                         List.of("m1", "w2"),
                         currentState.nodes(),
                         currentState.services());
-        assertThat(lines(UpPlanner.plan(file, lacking)))
-                .containsExactly("+ image    hello  on m1, w2");
+        assertThat(lines(plan(file, lacking))).containsExactly("+ image    hello  on m1, w2");
     }
 
     @Test
@@ -225,7 +232,7 @@ class UpPlannerTest {
                         List.of(),
                         currentState.nodes(),
                         currentState.services());
-        assertThat(lines(UpPlanner.plan(file, older)))
+        assertThat(lines(plan(file, older)))
                 .containsExactly(
                         "~ node     m1  update beltd; tasks go on",
                         "~ node     w2  update beltd; tasks go on");
@@ -241,8 +248,7 @@ class UpPlannerTest {
         nodes.put("extra", node("extra", false, Availability.ACTIVE, Map.of()));
         nodes.put("w1", node("w1", true, Availability.DRAIN, Map.of("tier", "web", "kept", "yes")));
         var services = new HashMap<>(currentState.services());
-        services.put(
-                "mine", new CurrentState.PresentService("x", draft("mine", Map.of()), 1, 1, false));
+        services.put("mine", new CurrentState.PresentService("x", draft("mine", Map.of()), 1, 1));
         var seen =
                 new CurrentState(
                         machines,
@@ -252,7 +258,7 @@ class UpPlannerTest {
                         List.of(),
                         nodes,
                         services);
-        assertThat(UpPlanner.plan(file, seen)).isEmpty();
+        assertThat(plan(file, seen)).isEmpty();
         assertThat(PlannedChange.lines(UnmanagedObjects.planned(file, seen)))
                 .containsExactly(
                         "= machine  extra  stays: not from this file",
@@ -268,7 +274,7 @@ class UpPlannerTest {
         services.put(
                 "old",
                 new CurrentState.PresentService(
-                        "y", draft("old", Map.of(SpecHash.LABEL, "abc")), 1, 1, false));
+                        "y", draft("old", Map.of(SpecHash.LABEL, "abc")), 1, 1));
         var nodes = new HashMap<>(currentState.nodes());
         nodes.put(
                 "w1",
@@ -294,7 +300,7 @@ class UpPlannerTest {
                         List.of(),
                         nodes,
                         services);
-        assertThat(lines(UpPlanner.plan(after, seen)))
+        assertThat(lines(plan(after, seen)))
                 .containsExactly(
                         "~ node     m2  demote to worker",
                         "~ node     m3  demote to worker",
@@ -338,7 +344,7 @@ class UpPlannerTest {
                           - {name: home, provider: generic, options: {address: 192.0.2.7}}
                         """);
 
-        assertThat(lines(UpPlanner.plan(file, CurrentState.NOTHING)))
+        assertThat(lines(plan(file, CurrentState.NOTHING)))
                 .startsWith(
                         "+ machine  home  generic 1gb",
                         "+ node     home  engine, beltd",
@@ -358,7 +364,7 @@ class UpPlannerTest {
                           - {name: b, provider: generic, labels: {x: y}, options: {address.b: 10.0.0.2, ssh-user: x}}
                           - {name: c, provider: generic, options: {address.c: 10.0.0.3}}
                         """);
-        List<UpStep> steps = UpPlanner.plan(file, CurrentState.NOTHING);
+        List<UpStep> steps = plan(file, CurrentState.NOTHING);
         assertThat(lines(steps))
                 .startsWith("+ machine  a, b  generic 1gb", "+ machine  c  generic 1gb");
         assertThat(((UpStep.MakeMachines) steps.getFirst()).group().options())
@@ -368,7 +374,7 @@ class UpPlannerTest {
     @Test
     void refusesToRebuildAMachine() {
         ClusterFile file = file(FILE);
-        assertThatThrownBy(() -> UpPlanner.plan(file(FILE.replace("512mb", "2gb")), asWished(file)))
+        assertThatThrownBy(() -> plan(file(FILE.replace("512mb", "2gb")), asWished(file)))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage("f:4:5: machine w1 uses 512mb, but the file specifies 2gb");
     }
@@ -376,11 +382,11 @@ class UpPlannerTest {
     @Test
     void plansChangedEngineOptions() {
         String shared = "engine: {registry-mirrors: 'https://a', options: {mtu: 1400}}\n" + FILE;
-        assertThat(UpPlanner.plan(file(shared), asWished(file(shared)))).isEmpty();
-        assertThat(UpPlanner.plan(file(FILE), asWished(file(shared)))).hasSize(2);
+        assertThat(plan(file(shared), asWished(file(shared)))).isEmpty();
+        assertThat(plan(file(FILE), asWished(file(shared)))).hasSize(2);
 
         String own = shared.replace("512mb,", "512mb, engine: {registry-mirrors: ['https://b']},");
-        assertThat(UpPlanner.plan(file(own), asWished(file(shared))))
+        assertThat(plan(file(own), asWished(file(shared))))
                 .singleElement()
                 .extracting(UpStep::planned)
                 .asString()
@@ -401,5 +407,26 @@ class UpPlannerTest {
                     .hasMessageContaining("a login")
                     .hasMessageNotContaining("hidden");
         }
+    }
+
+    private static List<UpStep> plan(ClusterFile file, CurrentState state) {
+        List<ServiceSummary> services =
+                state.services().values().stream()
+                        .map(each ->
+                                ServiceSummary.of(
+                                        JsonObject.empty()
+                                                .put(each.id(), "ID")
+                                                .put(
+                                                        SpecCodec.SERVICE.encode(each.live()),
+                                                        "Spec")))
+                        .toList();
+        return UpPlanner.plan(
+                file,
+                state,
+                Set.of(),
+                StackPlan.of(
+                        FileServices.convert(file),
+                        new LiveStack(List.of(), List.of(), services),
+                        StackPlan.Leftovers.PRUNE));
     }
 }

@@ -14,6 +14,7 @@ import belt.operations.applications.image.ProjectBuilds;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.ProjectPorts;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSource;
@@ -99,7 +100,8 @@ public final class ProjectConverter {
                         new BindConverter(compose).rootPaths(services.values()),
                         external,
                         volumes.optedOut(),
-                        List.copyOf(notices)));
+                        List.copyOf(notices),
+                        Ownership.WHOLE));
     }
 
     private List<Bind> binds() {

@@ -55,7 +55,7 @@ record ChangeSummary(ServiceSpec before, ServiceSpec after) {
                                     ServicePhrases.mode(before),
                                     ServicePhrases.mode(after));
             default -> {
-                String key = PartialOwnership.key(field, after);
+                String key = PartialMerge.key(field, after);
                 yield findValue(field, after)
                         .map(value ->
                                 Phrase.of(

@@ -30,7 +30,14 @@ public record ClaimPlan(
             VolumeState state,
             StackPlan.Leftovers leftovers,
             List<String> removedByCaller) {
-        return of(ClaimRequest.of(stack, state, leftovers).alsoRemoving(removedByCaller), state);
+        ClaimPlan plan =
+                of(ClaimRequest.of(stack, state, leftovers).alsoRemoving(removedByCaller), state);
+        var specs = new LinkedHashMap<>(plan.specs());
+        // The file must not become the owner of claims that it did not set.
+        state.services().stream()
+                .filter(live -> stack.isPartial() && PartialOwnership.hasForeignClaims(live.spec()))
+                .forEach(live -> specs.remove(live.service()));
+        return new ClaimPlan(specs, plan.steps(), plan.notices());
     }
 
     /// @throws BeltException.Refused see {@link ClaimChecks}
@@ -207,7 +214,10 @@ public record ClaimPlan(
                                         || step instanceof StackStep.UpdateService
                                         || step instanceof StackStep.Await))
                         .count();
-        all.addAll((int) before, steps);
+        // The claims of services outside a stack change only together with one of these services.
+        if (before < all.size() || !plan.stack().isEmpty()) {
+            all.addAll((int) before, steps);
+        }
         return new StackPlan(plan.stack(), all);
     }
 }

@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.core.ClaimLabel;
 import belt.model.ServiceVolumes;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,6 +58,15 @@ public record ClaimRequest(
     static ClaimRequest of(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
         List<ServiceVolumes> live =
                 state.services().stream().filter(each -> stack.has(each.spec().labels())).toList();
+        Set<String> removed =
+                live.stream()
+                        .filter(each -> leftovers.removesService(each.spec().labels()))
+                        .map(ServiceVolumes::service)
+                        .filter(name -> !stack.services().containsKey(name))
+                        .collect(Collectors.toSet());
+        if (stack.isPartial()) {
+            return ofStandalone(stack, state, removed);
+        }
         boolean byDefault =
                 live.isEmpty() || live.stream().anyMatch(ServiceVolumes::claimsByDefault);
         boolean marked = byDefault && state.supportsClaims();
@@ -67,14 +77,40 @@ public record ClaimRequest(
                                         marked ? spec.withLabel(MARK, BY_DEFAULT) : spec))
                         .toList(),
                 byDefault ? stack.services().keySet() : Set.of(),
-                live.stream()
-                        .filter(each -> leftovers.removesService(each.spec().labels()))
-                        .map(ServiceVolumes::service)
-                        .filter(name -> !stack.services().containsKey(name))
-                        .collect(Collectors.toSet()),
+                removed,
                 stack.source().unclaimed(),
                 stack.source().externalVolumes(),
                 Origin.COMPOSE);
+    }
+
+    /// Each service has its own mark, and keeps the claims that were set outside its file.
+    private static ClaimRequest ofStandalone(
+            StackSpec stack, VolumeState state, Set<String> removed) {
+        var specs = new LinkedHashMap<>(stack.services());
+        var claiming = new HashSet<>(specs.keySet());
+        for (ServiceVolumes live : state.services()) {
+            if (PartialOwnership.hasForeignClaims(live.spec())) {
+                claiming.remove(live.service());
+                specs.computeIfPresent(
+                        live.service(),
+                        (_, spec) ->
+                                spec.claims().declared()
+                                        ? spec
+                                        : spec.withClaims(
+                                                spec.claims()
+                                                        .declaring(
+                                                                live.spec().claims().volumes())));
+            } else if (!live.spec().labels().containsKey(MARK)) {
+                claiming.remove(live.service());
+            }
+        }
+        return new ClaimRequest(
+                specs.values().stream().map(ServiceVolumes::new).toList(),
+                claiming,
+                removed,
+                stack.source().unclaimed(),
+                Set.of(),
+                Origin.CLUSTER_FILE);
     }
 
     /// The services that the deployment leaves as they are.

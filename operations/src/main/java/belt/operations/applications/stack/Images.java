@@ -151,6 +151,7 @@ public final class Images {
             String image = spec.image();
             PullPolicy policy = stack.source().pull(spec.name());
             if (policy == PullPolicy.Fixed.NEVER
+                    || stack.isPartial()
                     || ImageName.pinned(image)
                     || !(isFromRegistry(stack, spec) || isFromCluster(stack, spec))) {
                 continue;

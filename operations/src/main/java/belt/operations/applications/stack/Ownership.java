@@ -7,7 +7,12 @@ import java.util.function.Consumer;
 public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     Ownership WHOLE = new Whole();
 
-    /// The service as it should be. Neither argument has the marks of `belt up`.
+    /// The spec of a new service.
+    default ServiceSpec initial(ServiceSpec file) {
+        return file;
+    }
+
+    /// The service as it should be, with the marks of the file only.
     ///
     /// @param kept receives a few words for each setting that somebody else has made and that stays
     ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);

@@ -1,93 +1,60 @@
 package belt.operations.applications.stack;
 
-import belt.model.ServiceMode;
+import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
-import belt.model.image.ImageName;
-import belt.model.scale.Autoscale;
-import belt.spec.ServiceField;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The file controls only what it sets, or set last time, as `belt.yaml` does. Everything else stays as it is.
+/// The file controls only what it sets, or set last time, as the `services` of `belt.yaml` do. Labels on each service record what that
+/// was. These services belong to no stack, so they have no releases, and their images are not pinned.
 ///
-/// @param given the keys that the file sets
-public record PartialOwnership(Set<String> given, AppliedService last) implements Ownership {
-    /// The key under which a file sets a field. The `command` of a process is its entrypoint.
-    public static String key(ServiceField field, ServiceSpec spec) {
-        return (field == ServiceField.ENTRYPOINT && spec.exec() ? ServiceField.ARGUMENTS : field)
-                .key();
+/// @param given the keys that the file sets, by service name
+public record PartialOwnership(Map<String, Set<String>> given) implements Ownership {
+    @Override
+    public ServiceSpec initial(ServiceSpec file) {
+        return marked(file).withLabel(ClaimRequest.MARK, ClaimRequest.BY_DEFAULT);
     }
 
     @Override
     public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-        ServiceSpec merged = live;
-        for (ServiceField field : ChangeSummary.ORDER) {
-            merged =
-                    switch (field) {
-                        case RUNTIME -> field.copy(file, merged);
-                        case IMAGE ->
-                                isSameImage(live.image(), file.image())
-                                        ? merged
-                                        : field.copy(file, merged);
-                        case MODE -> merged.withMode(mode(live, file, kept));
-                        case LABELS -> EntryField.LABELS.merge(merged, file, last.labels(), kept);
-                        case ENV -> EntryField.ENV.merge(merged, file, last.env(), kept);
-                        case CONSTRAINTS ->
-                                EntryField.CONSTRAINTS.merge(
-                                        merged, file, last.constraints(), kept);
-                        case PORTS -> EntryField.PORTS.merge(merged, file, last.ports(), kept);
-                        default ->
-                                replaces(field, live, file, kept)
-                                        ? field.copy(file, merged)
-                                        : merged;
-                    };
-        }
-        return merged;
+        ServiceSpec wanted = marked(PortExposure.of(file, live.ports()).spec());
+        ServiceSpec merged =
+                new PartialMerge(keys(file), last(live, file))
+                        .merge(
+                                Reconciler.withoutMarks(live),
+                                Reconciler.withoutMarks(wanted),
+                                kept);
+        return merged.withLabels(Reconciler.withMarksOf(wanted.labels(), merged.labels()));
     }
 
-    private boolean owns(String key) {
-        return given.contains(key) || last.keys().contains(key);
+    private Set<String> keys(ServiceSpec file) {
+        return given.getOrDefault(file.name(), Set.of());
     }
 
-    private boolean replaces(
-            ServiceField field, ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-        if (owns(key(field, file)) || owns(key(field, live))) {
-            return !field.isSame(live, file);
-        }
-        if (field.isSet(live)) {
-            ChangeSummary.findValue(field, live)
-                    .ifPresent(value -> kept.accept(key(field, live) + " " + value.text()));
-        }
-        return false;
+    private ServiceSpec marked(ServiceSpec file) {
+        return file.withLabel(SpecHash.LABEL, SpecHash.of(file))
+                .withLabel(AppliedService.LABEL, AppliedService.of(keys(file), file).text());
     }
 
-    /// Other clients add the tag `latest` and a digest to the same image.
-    private static boolean isSameImage(String live, String file) {
-        return ImageName.tagged(file)
-                .equals(ImageName.tagged(ImageName.pinned(file) ? live : live.split("@", 2)[0]));
+    /// What the file set last time. Early versions stored only the hash; if it differs, the file owns every key that they supported.
+    private AppliedService last(ServiceSpec live, ServiceSpec file) {
+        String text = live.labels().getOrDefault(AppliedService.LABEL, "");
+        String hash = live.labels().getOrDefault(SpecHash.LABEL, "");
+        if (!text.isEmpty() || hash.isEmpty()) {
+            return AppliedService.parse(text);
+        }
+        return hash.equals(SpecHash.of(file))
+                ? AppliedService.of(keys(file), file)
+                : AppliedService.of(
+                        Set.of("image", "command", "replicas", "mode", "memory", "cpus"), live);
     }
 
-    private ServiceMode mode(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-        ServiceMode mode = (owns("mode") ? file : live).mode();
-        if (live.global() && !owns("mode")) {
-            kept.accept("mode global");
-        }
-        return mode instanceof ServiceMode.Replicated
-                ? new ServiceMode.Replicated(replicas(live, file, kept))
-                : mode;
-    }
-
-    /// Autoscaled replicas stay, whether the file or somebody else has enabled autoscaling.
-    private long replicas(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-        if (file.autoscale().isPresent()) {
-            return file.keepingScaled(live.replicas()).replicas();
-        }
-        long replicas = (owns("replicas") ? file : live).replicas();
-        if (replicas != file.replicas()) {
-            kept.accept("replicas " + replicas);
-        }
-        return last.labels().contains(Autoscale.PREFIX + "max")
-                ? replicas
-                : live.withReplicas(replicas).keepingScaled(live.replicas()).replicas();
+    /// Whether a service has claims that its file did not set.
+    static boolean hasForeignClaims(ServiceSpec live) {
+        return live.claims().declared()
+                && !AppliedService.parse(live.labels().getOrDefault(AppliedService.LABEL, ""))
+                        .labels()
+                        .contains(ClaimLabel.NAME);
     }
 }

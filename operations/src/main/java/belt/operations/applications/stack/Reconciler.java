@@ -35,18 +35,15 @@ public final class Reconciler {
     public static Result reconcile(ServiceSpec live, ServiceSpec file, Ownership ownership) {
         var foreign = new ArrayList<String>();
         ServiceSpec merged =
-                ownership.merge(
-                        withoutMarks(live),
-                        withoutMarks(BackupSpecs.keepingScript(live, file)),
-                        foreign::add);
+                ownership.merge(live, BackupSpecs.keepingScript(live, file), foreign::add);
         return new Result(
                 live,
                 merged.withLabels(
-                        withMarksOf(file.labels(), withMarksOf(live.labels(), merged.labels()))),
+                        withMarksOf(merged.labels(), withMarksOf(live.labels(), merged.labels()))),
                 List.copyOf(foreign));
     }
 
-    private static ServiceSpec withoutMarks(ServiceSpec spec) {
+    static ServiceSpec withoutMarks(ServiceSpec spec) {
         return spec.withLabels(withoutMarks(spec.labels()));
     }
 

@@ -25,6 +25,9 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
     }
 
     static ReleasePlanning of(ClusterClient manager, StackSpec stack, LiveStack live) {
+        if (stack.isPartial()) {
+            return ofNew(stack);
+        }
         ReleaseState state = ReleaseState.read(manager, stack.name(), live);
         TaskSamples tasks = ServiceOutcome.tasks(manager, live.of(stack.name()).services());
         var skipped = new ArrayList<ServiceSpec>();
@@ -67,7 +70,9 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                                 step instanceof StackStep.BuildImage
                                         || step instanceof StackStep.ResolveReferences)
                         .count();
-        steps.add((int) preparations, step());
+        if (!stack.isPartial()) {
+            steps.add((int) preparations, step());
+        }
         steps.addAll((int) preparations, afterBuilds);
         return new StackPlan(plan.stack(), steps);
     }

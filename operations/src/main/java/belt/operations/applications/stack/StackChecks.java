@@ -69,7 +69,7 @@ public final class StackChecks {
 
     /// Like {@link #check}, but without external objects.
     static void checkOwn(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
-        validate(wanted);
+        validate(wanted.mergedWith(live));
         wanted.networks()
                 .forEach((name, spec) -> {
                     if (!wanted.name().isEmpty()
@@ -105,7 +105,7 @@ public final class StackChecks {
 
     private static void requireNetwork(ObjectName object, LiveStack live) {
         String name = object.name();
-        if (NODE_NETWORKS.contains(name)) {
+        if (NODE_NETWORKS.contains(name) || live.networkNames().containsKey(name)) {
             return;
         }
         NetworkSummary network =

@@ -10,18 +10,21 @@ import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Compares the objects of a stack with those in the cluster.
 record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
     List<StackStep> steps() {
         var steps = new ArrayList<>(StackBuilds.steps(wanted));
-        live.of(wanted.name()).services().stream()
+        live.labelled(wanted::has).services().stream()
                 .filter(service -> !wanted.services().containsKey(service.name()))
+                .sorted(Comparator.comparing(service -> wanted.isPartial() ? service.name() : ""))
                 .map(this::leftover)
                 .forEach(steps::add);
         wanted.networks().values().forEach(spec -> steps.add(network(spec)));
@@ -115,18 +118,21 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         for (ServiceSpec spec : wanted.services().values()) {
             String name = spec.name();
             ServiceSummary before = live.service(name).orElse(null);
-            if (before != null && isReplaced(before, spec)) {
+            if (before != null && !wanted.isPartial() && isReplaced(before, spec)) {
                 all.add(new StackStep.RemoveService(before.id(), name));
                 before = null;
             }
             if (before == null) {
-                steps.put(name, new StackStep.CreateService(spec));
+                Ownership ownership = wanted.source().ownership();
+                steps.put(name, new StackStep.CreateService(ownership.initial(spec), ownership));
                 continue;
             }
             steps.put(name, update(before, spec));
             List<String> had = StackRoutes.places(before.spec());
             List<String> has = StackRoutes.places(spec);
-            if (!has.containsAll(had)) {
+            if (wanted.isPartial()) {
+                findPortRelease(before).ifPresent(all::add);
+            } else if (!has.containsAll(had)) {
                 first.add(had.containsAll(has) ? 0 : first.size(), name);
             } else if (!StackChecks.ports(spec).containsAll(StackChecks.ports(before.spec()))) {
                 first.add(name);
@@ -136,22 +142,32 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         return all;
     }
 
-    private StackStep update(ServiceSummary before, ServiceSpec spec) {
+    /// A partial update keeps ports that were added manually, so those that the file gives to another service need their own step.
+    private Optional<StackStep> findPortRelease(ServiceSummary service) {
+        Map<String, String> owners = wanted.ports();
+        List<String> moving =
+                StackChecks.ports(service.spec()).stream()
+                        .filter(port ->
+                                !owners.getOrDefault(port, service.name()).equals(service.name()))
+                        .toList();
+        return moving.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StackStep.ReleasePorts(service.id(), service.name(), moving));
+    }
+
+    private StackStep update(ServiceSummary before, ServiceSpec file) {
+        Reconciler.Result result = wanted.reconcile(before.spec(), file, live);
+        ServiceSpec spec = wanted.isPartial() ? result.spec() : file;
         StackChecks.requireSameMode(
                 wanted.source().place(ObjectName.service(spec.name())), before.spec(), spec);
-        Map<String, String> networks = live.networkNames();
-        List<Phrase> differences =
-                Reconciler.reconcile(
-                                before.spec().withNetworkNames(networks),
-                                spec.withNetworkNames(networks),
-                                Ownership.WHOLE)
-                        .lines();
+        List<Phrase> differences = wanted.isPartial() ? result.changes() : result.lines();
         if (differences.isEmpty() && before.isPausedByObstacle()) {
             differences = List.of(StackStep.UpdateService.RESUME);
         }
         return differences.isEmpty()
                 ? new StackStep.Keep("service", spec.name(), "")
-                : new StackStep.UpdateService(before.id(), spec, differences);
+                : new StackStep.UpdateService(
+                        before.id(), spec, differences, file, wanted.source().ownership());
     }
 
     /// A service cannot change its mode, and these become jobs although the file specifies no mode.

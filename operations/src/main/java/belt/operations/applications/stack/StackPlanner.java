@@ -82,7 +82,7 @@ public final class StackPlanner {
         // Logins precede the services, because the plan may wait for one that cannot pull its
         // image.
         var afterBuilds = new ArrayList<>(images.logins().refreshSteps(stack, live));
-        afterBuilds.addFirst(Images.inspection(pinned, live, options.resolve()));
+        afterBuilds.addFirst(Images.inspection(pinned.mergedWith(live), live, options.resolve()));
         var steps =
                 new ArrayList<>(
                         releases.addTo(
@@ -106,9 +106,10 @@ public final class StackPlanner {
     }
 
     private StackPlan planNewObjects(StackSpec stack, List<PlannedNode> nodes) {
-        StackPlan.Leftovers leftovers = StackPlan.Leftovers.REMOVE_OWN;
+        StackPlan.Leftovers leftovers =
+                stack.isPartial() ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.REMOVE_OWN;
         StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
-        StackChecks.checkContainers(stack, LiveStack.NOTHING);
+
         ClaimPlan claims =
                 claims(stack, VolumeState.EMPTY.withJoining(nodes), leftovers, List.of());
         var steps =

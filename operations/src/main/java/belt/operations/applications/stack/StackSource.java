@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
 /// @param notices warnings for the operator
+/// @param ownership how much of an existing service the files control
 public record StackSource(
         Map<ObjectName, String> places,
         Map<String, List<Dependency>> dependencies,
@@ -28,11 +29,9 @@ public record StackSource(
         Map<String, String> rootPaths,
         Set<ObjectName> external,
         Set<String> unclaimed,
-        List<String> notices) {
-    static final StackSource NONE =
-            new StackSource(
-                    Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Set.of(), Set.of(),
-                    List.of());
+        List<String> notices,
+        Ownership ownership) {
+    static final StackSource NONE = ofDependencies(Map.of());
 
     /// For objects that come from no file, but are deployed in an order.
     static StackSource ofDependencies(Map<String, List<Dependency>> dependencies) {
@@ -45,7 +44,8 @@ public record StackSource(
                 Map.of(),
                 Set.of(),
                 Set.of(),
-                List.of());
+                List.of(),
+                Ownership.WHOLE);
     }
 
     public PullPolicy pull(String service) {
@@ -62,7 +62,8 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
-                notices);
+                notices,
+                ownership);
     }
 
     StackSource withBinds(List<Bind> other) {
@@ -75,7 +76,8 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
-                notices);
+                notices,
+                ownership);
     }
 
     String place(ObjectName object) {

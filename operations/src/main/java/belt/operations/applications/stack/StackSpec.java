@@ -85,7 +85,28 @@ public record StackSpec(
 
     /// Whether an object with these labels belongs to the stack.
     public boolean has(Map<String, String> labels) {
-        return LiveStack.belongs(labels, name);
+        return isPartial() ? labels.containsKey(SpecHash.LABEL) : LiveStack.belongs(labels, name);
+    }
+
+    /// See {@link PartialOwnership}.
+    boolean isPartial() {
+        return source.ownership() instanceof PartialOwnership;
+    }
+
+    /// This stack with the settings of the live services that its files do not control.
+    StackSpec mergedWith(LiveStack live) {
+        return !isPartial()
+                ? this
+                : mapServices(spec ->
+                        live.service(spec.name())
+                                .map(before -> reconcile(before.spec(), spec, live).spec())
+                                .orElse(spec));
+    }
+
+    Reconciler.Result reconcile(ServiceSpec before, ServiceSpec spec, LiveStack live) {
+        Map<String, String> names = live.networkNames();
+        return Reconciler.reconcile(
+                before.withNetworkNames(names), spec.withNetworkNames(names), source.ownership());
     }
 
     public List<Dependency> dependencies(String service) {

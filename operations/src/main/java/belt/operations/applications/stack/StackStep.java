@@ -9,6 +9,8 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
+import belt.model.PortConfig;
+import belt.model.PublishMode;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.operations.access.api.SpecDiff;
@@ -167,9 +169,23 @@ public sealed interface StackStep extends Step<StackRun> {
         }
     }
 
-    record CreateService(ServiceSpec spec) implements StackStep {
+    record CreateService(ServiceSpec spec, Ownership ownership) implements StackStep {
+        public CreateService(ServiceSpec spec) {
+            this(spec, Ownership.WHOLE);
+        }
+
         @Override
         public PlannedChange planned() {
+            if (ownership instanceof PartialOwnership) {
+                return PlannedChange.create(
+                        "service",
+                        spec.name(),
+                        Phrase.list(
+                                SpecDiff.program(spec),
+                                ServicePhrases.replicas(spec),
+                                PublishedPort.in(spec),
+                                ServicePhrases.privatePorts(spec)));
+            }
             Phrase program =
                     BackupSpecs.findVolume(spec)
                             .map(volume -> Phrase.of("service.backups", "backups of {0}", volume))
@@ -211,14 +227,49 @@ public sealed interface StackStep extends Step<StackRun> {
         }
     }
 
+    /// Frees ports of the routing mesh, such as `8080/tcp`, for another service.
+    record ReleasePorts(String id, String name, List<String> ports) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "service", name, Phrase.of("service.release-ports", "gives up {0}", ports));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.manager()
+                    .services()
+                    .change(
+                            id,
+                            spec ->
+                                    spec.withPorts(
+                                            spec.ports().stream().filter(this::stays).toList()));
+        }
+
+        private boolean stays(PortConfig port) {
+            return port.mode() == PublishMode.HOST || !ports.contains(PublishedPort.of(port).key());
+        }
+    }
+
+    /// @param spec the expected result
     /// @param differences the lines that the plan shows
-    record UpdateService(String id, ServiceSpec spec, List<Phrase> differences)
+    /// @param file is merged with the service as it is when the step runs
+    record UpdateService(
+            String id,
+            ServiceSpec spec,
+            List<Phrase> differences,
+            ServiceSpec file,
+            Ownership ownership)
             implements StackStep {
         /// The plan line for an unchanged spec, which resumes a paused update when it is sent again.
         public static final Phrase RESUME = Phrase.of("service.resume", "resume the paused update");
 
         @Override
         public PlannedChange planned() {
+            if (ownership instanceof PartialOwnership) {
+                return PlannedChange.update("service", spec.name(), Phrase.value(differences))
+                        .binding(id);
+            }
             return HostAccessPlan.highlight(
                     PlannedChange.update("service", spec.name(), "").with(differences).binding(id),
                     spec);
@@ -227,7 +278,7 @@ public sealed interface StackStep extends Step<StackRun> {
         @Override
         public void execute(StackRun run) throws InterruptedException {
             ClusterClient manager = run.manager();
-            ServiceSpec wanted = ResourceKind.withFileIds(manager, spec);
+            ServiceSpec wanted = ResourceKind.withFileIds(manager, file);
             manager.services()
                     .change(
                             id,
@@ -235,9 +286,7 @@ public sealed interface StackStep extends Step<StackRun> {
                                 BackupSpecs.findPasswordWarning(live, spec)
                                         .ifPresent(run.out()::warnOnce);
                                 return Reconciler.reconcile(
-                                                live,
-                                                run.complete(wanted, live.image()),
-                                                Ownership.WHOLE)
+                                                live, run.complete(wanted, live.image()), ownership)
                                         .spec();
                             },
                             run.login(spec));

@@ -2,6 +2,8 @@ package belt.operations.up.clusterfile;
 
 import belt.model.ServiceSpec;
 import belt.model.state.ProxySettings;
+import belt.operations.applications.stack.Ownership;
+import belt.operations.applications.stack.PartialOwnership;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
@@ -225,6 +227,10 @@ public record ClusterFile(
 
         public String name() {
             return wanted.name();
+        }
+
+        public Ownership ownership() {
+            return new PartialOwnership(Map.of(name(), given));
         }
     }
 }

@@ -9,7 +9,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.applications.compose.SingleService;
-import belt.operations.applications.stack.PartialOwnership;
+import belt.operations.applications.stack.PartialMerge;
 import belt.spec.ServiceField;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -144,7 +144,7 @@ final class ServiceEntry {
         SingleService compose = SingleService.read(service.name(), rest, folder);
         ServiceSpec said = compose.spec();
         for (ServiceField field : compose.fields()) {
-            give(PartialOwnership.key(field, service));
+            give(PartialMerge.key(field, service));
             if (field != ServiceField.MODE) {
                 service = field.copy(said, service);
             }

@@ -59,9 +59,7 @@ class ReconcilerTest {
                                         running("rm", "a b"),
                                         running("rm", "a", "b"),
                                         new PartialOwnership(
-                                                Set.of("command"),
-                                                AppliedService.of(
-                                                        Set.of("command"), running("rm", "a b"))))
+                                                Map.of(running("rm").name(), Set.of("command"))))
                                 .changes())
                 .map(Phrase::text)
                 .containsExactly("command rm 'a b' → rm a b");
@@ -76,7 +74,10 @@ class ReconcilerTest {
     private static long afterUp(ServiceSpec live, ServiceSpec file, ServiceSpec lastFile) {
         Set<String> given = Set.of("replicas");
         return Reconciler.reconcile(
-                        live, file, new PartialOwnership(given, AppliedService.of(given, lastFile)))
+                        live.withLabel(
+                                AppliedService.LABEL, AppliedService.of(given, lastFile).text()),
+                        file,
+                        new PartialOwnership(Map.of(file.name(), given)))
                 .spec()
                 .replicas();
     }

@@ -1,9 +1,8 @@
-package belt.operations.up;
+package belt.operations.applications.stack;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
-import belt.operations.up.clusterfile.ClusterFile;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,8 +17,7 @@ public final class SpecHash {
     private SpecHash() {}
 
     /// Twenty hex digits over the file's short keys.
-    public static String of(ClusterFile.Service service) {
-        ServiceSpec wanted = service.wanted();
+    public static String of(ServiceSpec wanted) {
         String text =
                 String.join(
                         "\u0000",
