@@ -10,6 +10,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.core.Deadline;
+import belt.model.placement.HostFacts;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Room;
@@ -135,7 +136,10 @@ class LargeServiceTest {
                         var room = new Room(client, client.nodes().list());
                         var machine =
                                 new Room.Fresh(
-                                        "new", Map.of("none", "1"), 1L << 30, 1, Optional.empty());
+                                        "new",
+                                        Map.of("none", "1"),
+                                        HostFacts.unknown(true),
+                                        Optional.empty());
                         assertThat(room.fill(machine, 1, room.waiting()).tasks()).isEqualTo(TASKS);
                     });
             String id = client.services().require("web").id();

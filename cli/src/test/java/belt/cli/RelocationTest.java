@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.hosts.ChangeGate.Change;
 import belt.client.ClaimSummary;
+import belt.daemon.testkit.TestNode;
+import belt.model.Placement;
+import belt.model.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -174,6 +177,35 @@ class RelocationTest {
                         assertThat(cluster.gate().changes()).isEmpty();
                     });
         }
+    }
+
+    @Test
+    void aMachineOfAnotherArchitectureTakesNoPlace(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                "deploy: {replicas: 2, placement: {" + ON_WORKERS + "}}",
+                (cluster, node) -> {
+                    var placement =
+                            new Placement(
+                                    List.of("node.role==worker"),
+                                    List.of(),
+                                    1,
+                                    List.of(new Platform("amd64", "linux")));
+                    cluster.api()
+                            .services()
+                            .change(
+                                    "shop_db",
+                                    spec -> spec.changeTask(task -> task.withPlacement(placement)));
+                    TestNode spare = cluster.hosts().nodes().node(cluster.spare());
+                    String replace = "node replace " + node + " " + spare.name();
+                    spare.machine().architecture("aarch64");
+                    spare.restart();
+                    assertThat(cluster.belt(10, replace).err).contains("no other place");
+                    spare.machine().architecture("x86_64");
+                    spare.restart();
+                    assertThat(cluster.belt(replace + " --plan").out)
+                            .doesNotContain("no other place");
+                });
     }
 
     @Test

@@ -2,8 +2,11 @@ package belt.client;
 
 import static belt.client.ApiRequests.filters;
 
+import belt.model.EngineDescription.Plugin;
+import belt.model.placement.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,25 @@ public final class SystemClient {
     public Versions version() {
         JsonObject json = api.getObject("/version");
         return new Versions(json.text("Version"), json.text("KernelVersion"));
+    }
+
+    /// What the machine will offer to tasks when it joins a cluster. Its engine labels are omitted, because joining can change them.
+    ///
+    /// @param engine whether it is meant to have a container engine
+    /// @param memoryLimitBytes the size of the machine, whose engine may see the memory of a larger host; 0 if unknown
+    public HostFacts host(boolean engine, long memoryLimitBytes) {
+        JsonObject info = api.getObject("/info");
+        long memory = info.number("MemTotal");
+        var plugins = new ArrayList<Plugin>();
+        for (String type : List.of("Volume", "Log")) {
+            info.object("Plugins").texts(type).forEach(name -> plugins.add(new Plugin(type, name)));
+        }
+        return HostFacts.expected(
+                engine,
+                info.text("Architecture"),
+                info.number("NCPU"),
+                memoryLimitBytes == 0 ? memory : Math.min(memory, memoryLimitBytes),
+                plugins);
     }
 
     public NodeInfo node() {

@@ -73,6 +73,7 @@ record DaemonApi(
                 new OwnInfo(
                         runtime.hostname(),
                         described.beltVersion(),
+                        described.platform().architecture(),
                         Math.toIntExact(Math.max(1, resources.nanoCpus() / 1_000_000_000)),
                         resources.memoryBytes(),
                         config.labels());

@@ -71,7 +71,7 @@ class RightsTest {
                                     throw new AssertionError("nothing is forwarded");
                                 },
                                 Duration.ZERO),
-                        new OwnInfo("node1", "0.1.0", 1, 1, List.of()),
+                        new OwnInfo("node1", "0.1.0", "x86_64", 1, 1, List.of()),
                         now::get);
         KeyPair keys = OperatorCa.newKeyPair();
         Credentials own =

@@ -3,8 +3,14 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.Role;
 import belt.model.ServiceSpec;
-import belt.operations.applications.relocation.PlannedNode;
+import belt.model.placement.Candidate;
+import belt.model.placement.Constraints;
+import belt.model.placement.Demand;
+import belt.model.placement.Filter;
+import belt.model.placement.HostFacts;
+import belt.model.placement.Requirements;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.file.FileProblem;
@@ -17,10 +23,6 @@ import java.util.Set;
 
 /// Finds requests of a file that can never run, before anything is made.
 public final class Feasibility {
-    /// A node as it will be once the file is applied.
-    private record Candidate(
-            String name, boolean manager, boolean engine, Map<String, String> labels) {}
-
     /// What beltd listens on, and the networks between nodes.
     private static final Set<String> NODES_OWN =
             Set.of("2376/tcp", "2377/tcp", "2378/tcp", "7946/tcp", "7946/udp", "4789/udp");
@@ -33,29 +35,25 @@ public final class Feasibility {
         List<Candidate> nodes = nodes(file, currentState);
         for (ClusterFile.Service service : file.services()) {
             ServiceSpec wanted = service.wanted();
-
+            Requirements requirements = Requirements.of(wanted);
             List<Candidate> able =
-                    nodes.stream().filter(node -> wanted.exec() || node.engine()).toList();
+                    nodes.stream()
+                            .filter(node -> Filter.ENGINE.passes(requirements, node))
+                            .toList();
             if (able.isEmpty()) {
                 throw bad(service, "needs a container engine, and no machine has one")
                         .withDetail(
                                 "set engine: true on a group of machines, or runtime: exec on the service");
             }
             for (String rule : wanted.constraints()) {
-                if (able.stream().noneMatch(node -> mayMeet(node, rule))) {
+                Constraint constraint = Constraint.parse(rule);
+                if (able.stream().noneMatch(node -> Constraints.matches(constraint, node))) {
                     throw bad(service, "no node meets its constraint " + rule)
                             .withDetail("the nodes: " + describe(able));
                 }
             }
-            long room =
-                    able.stream()
-                            .filter(node ->
-                                    wanted.constraints().stream()
-                                            .allMatch(rule -> mayMeet(node, rule)))
-                            .count();
-            boolean host =
-                    PublishedPort.in(wanted).stream()
-                            .anyMatch(port -> port.host() && port.published() != 0);
+            long room = able.stream().filter(node -> Filter.suits(requirements, node)).count();
+            boolean host = !Demand.of(service.name(), wanted).hostPorts().isEmpty();
             if (host && !wanted.global() && wanted.replicas() > room) {
                 throw bad(
                         service,
@@ -119,7 +117,7 @@ public final class Feasibility {
                                 .map(CurrentState.PresentNode::labels)
                                 .orElse(Map.of());
                 nodes.add(
-                        new Candidate(
+                        candidate(
                                 name,
                                 group.manager(),
                                 group.engine(),
@@ -130,19 +128,23 @@ public final class Feasibility {
                 .nodes()
                 .forEach((name, node) -> {
                     if (!file.names().contains(name) && !currentState.made().contains(name)) {
-                        nodes.add(new Candidate(name, node.manager(), true, node.labels()));
+                        nodes.add(candidate(name, node.manager(), true, node.labels()));
                     }
                 });
         return nodes;
     }
 
-    /// Whether a node meets a rule, as far as a file can tell: some keys only the cluster knows.
-    private static boolean mayMeet(Candidate node, String rule) {
-        Constraint.Attribute attribute = Constraint.parse(rule).attribute();
-        return attribute == Constraint.Attribute.ID
-                || attribute == Constraint.Attribute.IP
-                || new PlannedNode(node.name(), node.manager(), node.labels(), null, 0)
-                        .mayMeet(rule);
+    /// A node as far as the file describes it.
+    private static Candidate candidate(
+            String name, boolean manager, boolean engine, Map<String, String> labels) {
+        return new Candidate(
+                null,
+                name,
+                "",
+                manager ? Role.MANAGER : Role.WORKER,
+                labels,
+                true,
+                HostFacts.unknown(engine));
     }
 
     private static String describe(List<Candidate> nodes) {
@@ -153,8 +155,8 @@ public final class Feasibility {
                                 .limit(most)
                                 .map(node -> {
                                     Map<String, String> labels = AppliedNode.visible(node.labels());
-                                    return node.name()
-                                            + (node.manager() ? " (manager)" : "")
+                                    return node.hostname()
+                                            + (node.role() == Role.MANAGER ? " (manager)" : "")
                                             + (labels.isEmpty() ? "" : " " + labels);
                                 })
                                 .toList());

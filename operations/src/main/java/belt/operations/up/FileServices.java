@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.placement.HostFacts;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ObjectName;
 import belt.operations.applications.stack.PartialOwnership;
@@ -80,8 +81,11 @@ final class FileServices {
                 .flatMap(group ->
                         group.names().stream()
                                 .map(name ->
-                                        new PlannedNode(
-                                                name, group.manager(), group.labels(), null, 0)))
+                                        PlannedNode.joining(
+                                                name,
+                                                group.manager(),
+                                                group.labels(),
+                                                HostFacts.unknown(group.engine()))))
                 .toList();
     }
 }

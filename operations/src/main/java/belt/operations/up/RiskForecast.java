@@ -2,17 +2,27 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.model.NodeSpec;
 import belt.model.Role;
+import belt.model.placement.HostFacts;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.JoiningHosts;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.node.ManagerSearch;
 import belt.operations.membership.member.Outage;
 import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.state.ClusterState;
+import belt.provider.CreatePlan;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +38,8 @@ record RiskForecast(
         ClusterState cluster,
         Apis apis,
         ManagerSearch search,
+        MachineCreator creator,
+        ClusterProviders providers,
         BiFunction<Managers, Set<String>, Outage> outages) {
     UpRisks of(CurrentState currentState, List<UpStep> steps, List<StackPlan> stacks)
             throws InterruptedException {
@@ -42,7 +54,7 @@ record RiskForecast(
         Forecast forecast = Forecast.of(client).reassigningClaims();
         Stream.concat(UpStep.deployments(steps), stacks.stream())
                 .forEach(plan -> plan.applyTo(forecast));
-        changeNodes(forecast, steps, nodes);
+        changeNodes(forecast, steps, nodes, currentState);
         return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
     }
 
@@ -60,7 +72,9 @@ record RiskForecast(
                 outages.apply(managers, removed).ofRemoval(), managers.lossWithout(removed));
     }
 
-    private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {
+    private void changeNodes(
+            Forecast forecast, List<UpStep> steps, MachineNodes nodes, CurrentState current)
+            throws InterruptedException {
         Map<String, Map<String, String>> labels =
                 only(UpStep.SetLabels.class, steps)
                         .collect(
@@ -74,12 +88,6 @@ record RiskForecast(
                 only(UpStep.RemoveNode.class, steps)
                         .map(UpStep.RemoveNode::id)
                         .collect(Collectors.toSet());
-        for (UpStep.Join join : only(UpStep.Join.class, steps).toList()) {
-            join.names()
-                    .forEach(name ->
-                            forecast.join(
-                                    name, join.manager(), labels.getOrDefault(name, Map.of()), 0));
-        }
         var labelsById = new HashMap<String, Map<String, String>>();
         labels.forEach((name, wanted) ->
                 nodes.find(name).ifPresent(node -> labelsById.put(node.id(), wanted)));
@@ -96,6 +104,49 @@ record RiskForecast(
             }
         }
         forecast.remove(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
+        if (!forecast.mayEvict()) {
+            return;
+        }
+        var ordered = new HashMap<String, HostFacts>();
+        for (UpStep.MakeMachines step : only(UpStep.MakeMachines.class, steps).toList()) {
+            HostFacts host = describe(step);
+            step.names().forEach(name -> ordered.put(name, host));
+        }
+        for (UpStep.Join join : only(UpStep.Join.class, steps).toList()) {
+            for (String name : join.names()) {
+                Machine machine = current.machines().get(name);
+                HostFacts host =
+                        machine != null && current.provisioned().contains(name)
+                                ? JoiningHosts.describe(apis, machine)
+                                : ordered.getOrDefault(name, HostFacts.unknown(true));
+                forecast.join(name, join.manager(), labels.getOrDefault(name, Map.of()), host);
+            }
+        }
+    }
+
+    private HostFacts describe(UpStep.MakeMachines step) throws InterruptedException {
+        ClusterFile.Machines group = step.group();
+        if (Nodes.isExternal(group.provider())) {
+            return HostFacts.unknown(group.engine());
+        }
+        try (MachineProvider provider = providers.open(group.provider(), group.options())) {
+            CreatePlan plan =
+                    creator.plan(group.provider(), MachineChanges.request(group, step.names()));
+            String size =
+                    plan.batches().stream()
+                            .map(batch -> batch.spec().size())
+                            .findFirst()
+                            .orElse(group.size());
+            return HostFacts.expected(
+                    group.engine(),
+                    plan.platform().map(CreatePlan.Platform::architecture).orElse(""),
+                    0,
+                    provider.size(size).memoryBytes(),
+                    List.of());
+        } catch (BeltException _) {
+            // A plan needs no credentials, and creating the machines reports the error.
+            return HostFacts.unknown(group.engine());
+        }
     }
 
     /// Steps that bring managers come first; then the leader, which refuses a demotion that costs the quorum, has the last word.

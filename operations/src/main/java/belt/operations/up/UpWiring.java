@@ -181,6 +181,8 @@ public final class UpWiring {
                         context.cluster(),
                         access.apis(),
                         machines.managerSearch(),
+                        machines.creator(Progress.NONE),
+                        workspace.providers(),
                         membership::outage);
         return new ClusterComparer(
                 file,

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /// The machine under a {@link TestNode}: what it reports, and a kernel that accepts every network. A change takes effect at
 /// the next start of beltd, unless its method says otherwise.
 public final class FakeMachine {
-    private static final Platform PLATFORM = new Platform("x86_64", "linux");
+
     private static final int MTU = 1500;
 
     private final String name;
@@ -62,6 +62,7 @@ public final class FakeMachine {
     private volatile Function<Network, String> engineNetworks =
             network -> "engine-" + network.spec().name();
     private volatile Runnable changed = () -> {};
+    private volatile Platform platform = new Platform("x86_64", "linux");
     private volatile boolean keepsImages;
     private volatile Optional<LocalVolumes> disk = Optional.empty();
 
@@ -89,6 +90,12 @@ public final class FakeMachine {
     /// Two processors and 1 GiB unless set.
     public FakeMachine resources(long nanoCpus, long memoryBytes) {
         resources = new Resources(nanoCpus, memoryBytes, 0, List.of());
+        return this;
+    }
+
+    /// `x86_64` unless set.
+    public FakeMachine architecture(String other) {
+        platform = new Platform(other, "linux");
         return this;
     }
 
@@ -213,7 +220,7 @@ public final class FakeMachine {
             String problem = engineProblem;
             return new NodeDescription(
                             name,
-                            PLATFORM,
+                            platform,
                             ownResources,
                             problem.isEmpty() ? engine : engine.dead(problem),
                             tls.get(),
@@ -248,7 +255,7 @@ public final class FakeMachine {
 
         @Override
         public Platform platform() {
-            return PLATFORM;
+            return platform;
         }
 
         @Override

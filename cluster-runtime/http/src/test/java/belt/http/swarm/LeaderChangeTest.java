@@ -103,7 +103,7 @@ class LeaderChangeTest {
                         new Turns(looks, List.of(turns)),
                         new FakeLogs(),
                         new LeaderForwarder(certificates::client, timeout),
-                        new OwnInfo("n", "0.1.0", 1, 1, List.of()),
+                        new OwnInfo("n", "0.1.0", "x86_64", 1, 1, List.of()),
                         InstantSource.system()));
     }
 

@@ -52,7 +52,7 @@ class ListQueriesTest {
                                 cluster,
                                 new FakeLogs(),
                                 none,
-                                new OwnInfo("node1", "0.1.0", 1, 1, List.of()),
+                                new OwnInfo("node1", "0.1.0", "x86_64", 1, 1, List.of()),
                                 InstantSource.system()));
     }
 

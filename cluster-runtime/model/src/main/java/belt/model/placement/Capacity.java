@@ -1,6 +1,7 @@
 package belt.model.placement;
 
 import belt.model.GenericResource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,22 @@ public final class Capacity {
         return demand.resources().memoryBytes() <= Math.max(0, freeMemoryBytes());
     }
 
-    public boolean hasGeneric(GenericResource wanted) {
+    /// The names of the resources that do not suffice for another task.
+    public List<String> missing(Demand demand) {
+        var names = new ArrayList<String>();
+        if (!hasCpus(demand)) {
+            names.add("processors");
+        }
+        if (!hasMemory(demand)) {
+            names.add("memory");
+        }
+        demand.resources().generic().stream()
+                .filter(each -> !hasGeneric(each))
+                .forEach(each -> names.add(each.kind()));
+        return names;
+    }
+
+    private boolean hasGeneric(GenericResource wanted) {
         List<GenericResource> own = host.generic();
         if (own == null) {
             return true;

@@ -6,6 +6,7 @@ import belt.model.Resources;
 import belt.model.ServiceSpec;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// What one task occupies on its node.
@@ -20,7 +21,12 @@ public record Demand(
         long maxReplicas) {
     sealed interface Port {}
 
-    public record HostPort(Protocol protocol, int port) implements Port {}
+    public record HostPort(Protocol protocol, int port) implements Port {
+        @Override
+        public String toString() {
+            return port + "/" + protocol.name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /// @param service null to count the tasks of all services
     public record SharedPort(Protocol protocol, InetSocketAddress address, @Nullable String service)

@@ -9,11 +9,10 @@ import belt.core.Secret;
 import belt.core.Sha256;
 import belt.core.StopRequest;
 import belt.model.Availability;
-import belt.model.ContainerFeatures;
-import belt.model.Platform;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.model.placement.Requirements;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.PlannedNode;
@@ -130,19 +129,18 @@ public final class ImageInspector {
     private List<Supplier<ClusterClient>> candidates(Request request, List<NodeSummary> nodes) {
         MachineNodes machines = apis.machineNodes(nodes);
         ServiceSpec spec = request.spec();
+        Requirements requirements = Requirements.of(spec);
         return nodes.stream()
                 .filter(node ->
                         node.ready()
                                 && node.keepsImages()
                                 && node.description()
                                         .features()
-                                        .containsAll(
-                                                ContainerFeatures.CURRENT.requiredBy(
-                                                        spec.container())))
+                                        .containsAll(requirements.features()))
                 .sorted(
                         Comparator.comparing(
                                         (NodeSummary node) -> machines.findMachine(node).isEmpty())
-                                .thenComparing(node -> !suits(node, spec))
+                                .thenComparing(node -> !suits(node, requirements))
                                 .thenComparing(node -> !request.running().contains(node.id()))
                                 .thenComparing(node -> Sha256.ofText(spec.image() + node.id())))
                 .limit(MAX_SEARCHED)
@@ -150,13 +148,8 @@ public final class ImageInspector {
                 .toList();
     }
 
-    private static boolean suits(NodeSummary node, ServiceSpec spec) {
-        List<Platform> platforms = spec.task().placement().platforms();
+    private static boolean suits(NodeSummary node, Requirements requirements) {
         return node.availability() == Availability.ACTIVE
-                && spec.constraints().stream().allMatch(PlannedNode.of(node)::mayMeet)
-                && (platforms.isEmpty()
-                        || platforms.stream()
-                                .anyMatch(each ->
-                                        each.architecture().equals(Builders.architecture(node))));
+                && requirements.permits(PlannedNode.of(node).candidate());
     }
 }

@@ -19,6 +19,7 @@ final class ForecastClaims {
     private final Map<String, ServiceVolumes> before = new HashMap<>();
 
     private final Map<String, ServiceVolumes> after = new TreeMap<>();
+    private boolean moving;
 
     ForecastClaims(List<ClaimSummary> stored, Collection<ServiceSummary> services) {
         stored.forEach(claim -> claims.put(claim.volume(), claim));
@@ -50,6 +51,15 @@ final class ForecastClaims {
         after.remove(name);
     }
 
+    /// Whether the claimed volumes of drained nodes go along with their tasks.
+    boolean moving() {
+        return moving;
+    }
+
+    void moving(boolean moves) {
+        moving = moves;
+    }
+
     void release(String volume) {
         claims.remove(volume);
     }
@@ -75,18 +85,25 @@ final class ForecastClaims {
                         .anyMatch(claim -> volumes.usedIn(task.slot()).contains(claim.volume()));
     }
 
+    /// Whether a task has a volume that is claimed on any node.
+    boolean binds(String service, PlacedTask task) {
+        ServiceVolumes volumes = after.get(service);
+        return volumes != null
+                && volumes.usedIn(task.slot()).stream().anyMatch(claims::containsKey);
+    }
+
     /// Finds a service whose new spec excludes the node of one of its volumes.
     ///
     /// @param target the node to suggest for the volume
     Optional<Relocation.Conflict> findConflict(VolumeGroup group, PlannedNode node, String target) {
         for (ServiceVolumes service : group.services()) {
-            Optional<String> unmet = Placement.of(service.spec()).findUnmet(node);
+            Optional<String> unmet = node.findUnmet(service.spec());
             ServiceVolumes former = before.get(service.service());
             for (String volume : group.volumes()) {
                 boolean isNew =
                         former == null
                                 || !former.uses(volume)
-                                || Placement.of(former.spec()).allows(node);
+                                || node.findUnmet(former.spec()).isEmpty();
                 if (unmet.isPresent() && isNew && service.needs(volume)) {
                     return Optional.of(
                             new Relocation.Conflict(

@@ -6,7 +6,12 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.model.Availability;
+import belt.model.Role;
 import belt.model.TaskState;
+import belt.model.placement.Candidate;
+import belt.model.placement.Capacity;
+import belt.model.placement.Filter;
+import belt.model.placement.HostFacts;
 import belt.operations.applications.service.Convergence;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,10 +32,10 @@ public final class Room {
 
     private final ClusterClient client;
     private final List<NodeSummary> nodes;
-    private final Map<String, ServiceSummary> services = new HashMap<>();
+
     private final List<ClaimSummary> claims;
     private final TaskPlaces tasks;
-    private final Scheduling scheduling;
+    private final Workload workload;
 
     /// Ids of the nodes that {@link #spare} has found.
     private final Set<String> going = new HashSet<>();
@@ -41,13 +45,22 @@ public final class Room {
 
     /// A machine that could be made.
     ///
+    /// @param offered what its provider and the cluster file say about it
     /// @param sample a node like it; empty if there is none
     public record Fresh(
             String name,
             Map<String, String> labels,
-            long memoryBytes,
-            int cpus,
-            Optional<NodeSummary> sample) {}
+            HostFacts offered,
+            Optional<NodeSummary> sample) {
+        private PlannedNode planned() {
+            HostFacts host =
+                    sample.map(node -> HostFacts.of(node.description()).withUnknownFeatures())
+                            .orElse(offered);
+            String address = sample.map(NodeSummary::address).orElse("");
+            return new PlannedNode(
+                    new Candidate("", name, address, Role.WORKER, labels, true, host), null);
+        }
+    }
 
     /// @param services names of those whose tasks would run there
     public record Need(int machines, int tasks, List<String> services) {
@@ -59,34 +72,29 @@ public final class Room {
         this.client = client;
         this.nodes = nodes;
         this.claims = client.volumes().claims();
-        this.tasks = new TaskPlaces(client);
-        this.scheduling = new Scheduling(client, tasks);
-        for (ServiceSummary service : client.services().list()) {
-            services.put(service.id(), service);
-            scheduling.put(service.id(), service.spec());
-        }
+        this.workload = new Workload(client);
+        this.tasks = workload.tasks();
     }
 
     /// Those with tasks that no node takes, the largest tasks first. A task that waits for its volume is not among them.
     public List<ServiceSummary> waiting() {
         return counts().entrySet().stream()
                 .filter(each -> each.getValue() > 0)
-                .map(each -> service(each.getKey()))
-                .sorted(
-                        Comparator.comparingLong((ServiceSummary each) ->
-                                        -scheduling.of(each.id()).memoryBytes())
-                                .thenComparing(ServiceSummary::name))
+                .flatMap(each -> workload.find(each.getKey()).stream())
+                .sorted(PlannedService.LARGEST_FIRST)
+                .map(PlannedService::present)
                 .toList();
     }
 
     private ServiceSummary service(String id) {
-        return Objects.requireNonNull(services.get(id));
+        return workload.find(id).orElseThrow().present();
     }
 
     private Map<String, Integer> counts() {
         if (waiting == null) {
             var counts = new HashMap<String, Integer>();
-            services.values().stream()
+            workload.services().stream()
+                    .map(PlannedService::present)
                     .filter(service -> !isGlobal(service) && service.missing() > 0)
                     .forEach(service -> counts.put(service.id(), unplaced(service)));
             waiting = counts;
@@ -145,63 +153,28 @@ public final class Room {
     /// @param most how many may be made
     /// @param those of {@link #waiting}
     public Need fill(Fresh fresh, int most, List<ServiceSummary> those) {
-        var unknown =
-                new PlannedNode(fresh.name(), false, fresh.labels(), null, fresh.memoryBytes());
-        var node =
-                new PlannedNode(
-                        fresh.name(),
-                        false,
-                        fresh.labels(),
-                        fresh.sample().orElse(null),
-                        fresh.memoryBytes());
-        List<Placement> everywhere =
-                services.values().stream()
-                        .filter(each -> each.spec().global())
-                        .map(each -> scheduling.of(each.id()))
-                        .filter(each -> each.allows(node))
-                        .toList();
-        var machines = new ArrayList<List<Placement>>();
+        PlannedNode node = fresh.planned();
+        var machines = new ArrayList<Capacity>();
         var helped = new ArrayList<String>();
         int placed = 0;
         for (ServiceSummary service : those) {
-            Placement placement = scheduling.of(service.id());
-            boolean tooFewProcessors =
-                    fresh.sample().isEmpty()
-                            && placement.reservations().getOrDefault("processors", 0L)
-                                    > fresh.cpus() * 1_000_000_000L;
-            if (tooFewProcessors
-                    || !placement.allows(unknown)
-                    || !placement.allows(node)
-                    || placement.findShortage(node, everywhere, 0).isPresent()) {
+            PlannedService planned = workload.find(service.id()).orElseThrow();
+            if (workload.findObstacle(planned, node).isPresent()) {
                 continue;
             }
             int before = counts().getOrDefault(service.id(), 0);
             int left = before;
             for (int at = 0; left > 0 && at < most; at++) {
                 if (at == machines.size()) {
-                    machines.add(new ArrayList<>(everywhere));
+                    machines.add(workload.capacity(node));
                 }
-                left -= put(placement, left, node, machines.get(at));
+                left -= (int) Filter.fill(planned.demand(), machines.get(at), left);
             }
             counts().put(service.id(), left);
             placed += before - left;
             helped.add(service.name());
         }
         return new Need(machines.size(), placed, helped);
-    }
-
-    /// @return how many fit
-    private static int put(
-            Placement placement, int count, PlannedNode node, List<Placement> present) {
-        if (!placement.needsRoom()) {
-            return count;
-        }
-        int put = 0;
-        while (put < count && placement.findShortage(node, present, put).isEmpty()) {
-            present.add(placement);
-            put++;
-        }
-        return put;
     }
 
     /// Reads the tasks of nodes, for the methods that follow.
@@ -214,11 +187,10 @@ public final class Room {
         // the cluster forgets the tasks of a service that is scaled to 0, and with them where its
         // data is
         Stream<LocalMount> resting =
-                services.values().stream()
-                        .filter(service ->
-                                service.spec().replicated()
-                                        && service.desired() == 0
-                                        && scheduling.of(service.id()).allows(PlannedNode.of(node)))
+                workload.services().stream()
+                        .filter(each -> each.spec().replicated() && each.present().desired() == 0)
+                        .filter(each -> each.matchesConstraints(PlannedNode.of(node)))
+                        .map(PlannedService::present)
                         .flatMap(service -> LocalMount.unclaimed(service, claims).stream());
         return Stream.concat(
                         claims.stream()
@@ -227,7 +199,7 @@ public final class Room {
                         Stream.concat(
                                         tasks.started(node.id()).stream()
                                                 .filter(task ->
-                                                        services.containsKey(task.serviceId()))
+                                                        workload.find(task.serviceId()).isPresent())
                                                 .flatMap(Room::mounts),
                                         resting)
                                 .map(LocalMount::text))
@@ -255,7 +227,7 @@ public final class Room {
     private List<PlacedTask> own(NodeSummary node) {
         return tasks.live(node.id()).stream()
                 .filter(task ->
-                        services.containsKey(task.serviceId())
+                        workload.find(task.serviceId()).isPresent()
                                 && !service(task.serviceId()).spec().global())
                 .toList();
     }
@@ -304,22 +276,6 @@ public final class Room {
                                         && !each.id().equals(from.id()))
                         .map(PlannedNode::of)
                         .toList();
-        var moved = new ArrayList<Map.Entry<PlacedTask, String>>();
-        for (PlacedTask task : own) {
-            ServiceSummary service = service(task.serviceId());
-            Optional<PlannedNode> to =
-                    open.stream()
-                            .filter(node ->
-                                    scheduling.of(service.id()).allows(node)
-                                            && scheduling.findObstacle(service, node).isEmpty())
-                            .findFirst();
-            if (to.isEmpty()) {
-                moved.forEach(each -> tasks.move(each.getKey(), each.getValue(), from.id()));
-                return false;
-            }
-            tasks.move(task, from.id(), to.get().key());
-            moved.add(Map.entry(task, to.get().key()));
-        }
-        return true;
+        return workload.moveAll(own, _ -> from.id(), open);
     }
 }

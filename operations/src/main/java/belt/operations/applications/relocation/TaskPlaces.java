@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Which tasks are on which node in a {@link Forecast}. A cluster may have very many, so only those that matter are read, and they
 /// are stored as groups. Not thread-safe.
@@ -67,6 +68,22 @@ final class TaskPlaces {
     /// Those that run on a node, or are about to.
     List<PlacedTask> live(String node) {
         return select(node, TaskGroup.Key::live);
+    }
+
+    /// By service id, the tasks that the scheduler has placed on a node. A pending task of a global service has a node, but reserves nothing.
+    Map<String, Long> countOwn(String node) {
+        return count(
+                node, key -> key.nodeId().equals(node) && key.state().after(TaskState.PENDING));
+    }
+
+    /// By service id, the tasks that the forecast has moved to a node.
+    Map<String, Long> countArrived(String node) {
+        return count(node, key -> !key.nodeId().equals(node));
+    }
+
+    private Map<String, Long> count(String node, Predicate<TaskGroup.Key> wanted) {
+        return select(node, wanted.and(TaskGroup.Key::live)).stream()
+                .collect(Collectors.groupingBy(PlacedTask::serviceId, Collectors.counting()));
     }
 
     /// The tasks of a service that have no node yet.

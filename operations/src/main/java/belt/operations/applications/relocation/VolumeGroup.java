@@ -3,22 +3,23 @@ package belt.operations.applications.relocation;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.ServiceVolumes;
+import belt.model.placement.Capacity;
+import belt.model.placement.Demand;
+import belt.model.placement.Filter;
+import belt.model.placement.Requirements;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Claimed volumes that must be on the same node because services connect them, and those services.
 public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
@@ -71,56 +72,47 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
 
     /// Whether a node meets the constraints of all services.
     public boolean allows(PlannedNode node) {
-        return placements().allMatch(each -> each.allows(node));
+        return services.stream().allMatch(each -> node.findUnmet(each.spec()).isEmpty());
+    }
+
+    /// Tests whether a node passes the scheduler's filters for all services, regardless of its tasks.
+    Predicate<PlannedNode> suitability() {
+        List<Requirements> all =
+                services.stream().map(each -> Requirements.of(each.spec())).toList();
+        return node -> all.stream().allMatch(each -> Filter.suits(each, node.candidate()));
     }
 
     /// Whether each service has a node to run on, but no node could run all their tasks, even if it ran nothing else.
     public boolean needsSeveralNodes(List<PlannedNode> nodes) {
-        return nodes.stream().noneMatch(node -> fits(node, List.of()))
-                && placements()
+        return nodes.stream().noneMatch(node -> fits(node, empty(node)))
+                && services.stream()
                         .allMatch(each ->
-                                nodes.stream()
-                                        .anyMatch(node ->
-                                                each.allows(node)
-                                                        && each.findShortage(node, List.of(), 0)
-                                                                .isEmpty()));
+                                nodes.stream().anyMatch(node -> fits(each, 1, node, empty(node))));
+    }
+
+    private static Capacity empty(PlannedNode node) {
+        return new Capacity(node.candidate().host());
     }
 
     /// Whether the node that the scheduler picks for the first service might not suit those that are created later.
     public boolean dependsOnOrder() {
         return services.size() > 1
-                && (volumes.size() > 1
-                        || placements()
-                                .anyMatch(
-                                        each -> each.needsRoom() || !each.constraints().isEmpty()));
+                && (volumes.size() > 1 || services.stream().anyMatch(VolumeGroup::isRestricted));
     }
 
     /// The active node with the fewest claims that can run all services next to its other tasks.
     public Optional<NodeSummary> findNode(ClusterClient manager) {
-        var others = new HashMap<String, Placement>();
-        for (ServiceSummary service : manager.services().list()) {
-            Placement placement = Placement.of(service.spec());
-            if (placement.needsRoom() && !serviceNames().contains(service.name())) {
-                others.put(service.id(), placement);
-            }
-        }
-        var tasks = new TaskPlaces(manager);
-        tasks.read("service", others.keySet());
+        Predicate<PlannedNode> suitable = suitability();
+        var others = new Workload(manager);
+        others.services().removeIf(each -> serviceNames().contains(each.name()));
         Map<String, Long> claims =
                 manager.volumes().claims().stream()
                         .collect(
                                 Collectors.groupingBy(ClaimSummary::nodeId, Collectors.counting()));
         return manager.nodes().list().stream()
                 .filter(node -> node.ready() && node.availability() == Availability.ACTIVE)
-                .filter(node -> !node.engineVersion().isEmpty())
-                .filter(node ->
-                        fits(
-                                PlannedNode.of(node),
-                                tasks.live(node.id()).stream()
-                                        .map(task ->
-                                                Objects.requireNonNull(
-                                                        others.get(task.serviceId())))
-                                        .toList()))
+                .filter(node -> suitable.test(PlannedNode.of(node)))
+                .filter(node -> fits(PlannedNode.of(node), others.capacity(PlannedNode.of(node))))
                 .min(
                         Comparator.comparing(
                                         (NodeSummary node) -> claims.getOrDefault(node.id(), 0L))
@@ -128,25 +120,19 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
                                 .thenComparing(NodeSummary::hostname, NaturalOrder.INSTANCE));
     }
 
-    private boolean fits(PlannedNode node, List<Placement> otherTasks) {
-        if (!allows(node)) {
-            return false;
-        }
-        var present = new ArrayList<>(otherTasks);
-        for (ServiceVolumes service : services) {
-            Placement placement = Placement.of(service.spec());
-            long count = placement.needsRoom() ? service.maxTasks() : 0;
-            for (long placed = 0; placed < count; placed++) {
-                if (placement.findShortage(node, present, placed).isPresent()) {
-                    return false;
-                }
-                present.add(placement);
-            }
-        }
-        return true;
+    private boolean fits(PlannedNode node, Capacity capacity) {
+        return services.stream().allMatch(each -> fits(each, each.maxTasks(), node, capacity));
     }
 
-    private Stream<Placement> placements() {
-        return services.stream().map(each -> Placement.of(each.spec()));
+    private static boolean fits(
+            ServiceVolumes service, long tasks, PlannedNode node, Capacity capacity) {
+        return Requirements.of(service.spec()).permits(node.candidate())
+                && Filter.fill(Demand.of(service.service(), service.spec()), capacity, tasks)
+                        == tasks;
+    }
+
+    private static boolean isRestricted(ServiceVolumes service) {
+        return Demand.of(service.service(), service.spec()).needsRoom()
+                || !service.spec().constraints().isEmpty();
     }
 }

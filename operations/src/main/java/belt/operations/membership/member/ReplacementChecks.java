@@ -7,6 +7,7 @@ import belt.model.NodeState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.JoiningHosts;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.membership.join.JoinProblem;
@@ -62,7 +63,7 @@ public final class ReplacementChecks {
     public Relocation relocation(NodeSummary old, Machine next, boolean movesVolumes)
             throws InterruptedException {
         return Forecast.of(apis.manager().client())
-                .join(next.name(), old.manager(), old.labels(), next.memoryBytes())
+                .join(next.name(), old.manager(), old.labels(), JoiningHosts.describe(apis, next))
                 .movingVolumes(movesVolumes)
                 .remove(List.of(old))
                 .result();

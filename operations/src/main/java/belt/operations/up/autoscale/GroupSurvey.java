@@ -8,6 +8,7 @@ import belt.core.codec.RecordCodec;
 import belt.model.Availability;
 import belt.model.NodeState;
 import belt.model.TaskSpec;
+import belt.model.placement.HostFacts;
 import belt.model.state.GroupStatus;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
@@ -332,8 +333,12 @@ public final class GroupSurvey {
                                 .findFirst()
                                 .orElse(names.getFirst()),
                         group.machines().labels(),
-                        offer.size().memoryBytes(),
-                        offer.size().cpus(),
+                        HostFacts.expected(
+                                group.machines().engine(),
+                                offer.architecture(),
+                                offer.size().cpus(),
+                                offer.size().memoryBytes(),
+                                List.of()),
                         serving.stream().findFirst());
         // what a machine has left for tasks is known only from one that runs
         return room.fill(

@@ -43,7 +43,13 @@ public final class Offers {
     /// Groups whose known offer the provider has yet to confirm.
     private final Set<Group> unconfirmed = new HashSet<>();
 
-    record Offer(Cost price, MachineSize size, Billing billing, boolean soldOut, Instant asked) {}
+    record Offer(
+            Cost price,
+            MachineSize size,
+            String architecture,
+            Billing billing,
+            boolean soldOut,
+            Instant asked) {}
 
     public Offers(GroupOrders orders, InstantSource clock, StatusBoard board) {
 
@@ -74,6 +80,7 @@ public final class Offers {
                         new Offer(
                                 Cost.of(plan),
                                 provider.size(spec.size()),
+                                plan.platform().map(CreatePlan.Platform::architecture).orElse(""),
                                 provider.type().billing(),
                                 spec.resolved().containsKey(MachineSpec.SOLD_OUT),
                                 now));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.ClaimSummary;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.placement.HostFacts;
 import belt.operations.Summaries;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClaimPlanTest {
     private static final List<PlannedNode> NODES =
             List.of(
-                    new PlannedNode("n1", true, Map.of(), null, 0),
-                    new PlannedNode("n2", false, Map.of(), null, 0));
+                    PlannedNode.joining("n1", true, Map.of(), HostFacts.unknown(true)),
+                    PlannedNode.joining("n2", false, Map.of(), HostFacts.unknown(true)));
     private static final VolumeState NEW = VolumeState.EMPTY.withJoining(NODES);
 
     @TempDir private Path folder;

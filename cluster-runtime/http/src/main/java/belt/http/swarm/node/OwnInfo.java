@@ -11,11 +11,17 @@ import java.util.List;
 ///
 /// @param hostname the node's name
 /// @param beltVersion such as `0.2.0+d35f5234`
+/// @param architecture as the node reports it to a cluster
 /// @param cpus processors
 /// @param memoryBytes of the node
 /// @param labels engine labels, `key=value`
 public record OwnInfo(
-        String hostname, String beltVersion, int cpus, long memoryBytes, List<String> labels) {
+        String hostname,
+        String beltVersion,
+        String architecture,
+        int cpus,
+        long memoryBytes,
+        List<String> labels) {
     public OwnInfo {
         labels = List.copyOf(labels);
     }
@@ -50,7 +56,7 @@ public record OwnInfo(
             o.text("KernelVersion", System.getProperty("os.version", ""));
             o.text("OperatingSystem", "linux");
             o.text("OSType", "linux");
-            o.text("Architecture", System.getProperty("os.arch", "").replace("amd64", "x86_64"));
+            o.text("Architecture", architecture);
             o.number("NCPU", cpus);
             o.number("MemTotal", memoryBytes);
             o.text("Name", hostname);

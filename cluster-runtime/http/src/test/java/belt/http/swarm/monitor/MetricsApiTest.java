@@ -56,7 +56,8 @@ class MetricsApiTest {
                         },
                         Duration.ZERO);
         new OverviewApi(new LeaderGate(cluster, forwarder), cluster, trend).addTo(router);
-        new MetricsApi(cluster, new OwnInfo("node1", "0.1.0", 1, 1, List.of())).addTo(router);
+        new MetricsApi(cluster, new OwnInfo("node1", "0.1.0", "x86_64", 1, 1, List.of()))
+                .addTo(router);
         try (ApiServer _ =
                         ApiServer.start(
                                 List.of(new Listener.Unix(folder.resolve("s"), "belt")),

@@ -87,7 +87,7 @@ class LeaderGateTest {
                                         new Standing(standing, facts),
                                         new FakeLogs(),
                                         none,
-                                        new OwnInfo("n", "0.1.0", 1, 1, List.of()),
+                                        new OwnInfo("n", "0.1.0", "x86_64", 1, 1, List.of()),
                                         InstantSource.system()));
                 RawClient client = RawClient.connect(folder.resolve("s"))) {
             return client.send(request + " HTTP/1.1\r\nHost: docker\r\n\r\n").half().rest();

@@ -1,0 +1,98 @@
+package belt.operations.applications.relocation;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.model.NodeVolumes;
+import belt.model.VolumeIdentity;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the data that stays behind in a {@link Forecast}.
+final class DataForecast {
+    private final ClusterClient client;
+    private final Workload workload;
+    private final ForecastClaims claims;
+    private final Set<Relocation.Data> data = new LinkedHashSet<>();
+    private @Nullable Map<String, NodeVolumes> reports;
+
+    DataForecast(ClusterClient client, Workload workload, ForecastClaims claims) {
+        this.client = client;
+        this.workload = workload;
+        this.claims = claims;
+    }
+
+    List<Relocation.Data> result() {
+        return List.copyOf(data);
+    }
+
+    void leave(LocalMount mount, String service, PlannedNode node) {
+        data.add(new Relocation.Data(mount, service, node.name()));
+    }
+
+    void leave(PlacedTask task, PlannedNode node) {
+        PlannedService service = workload.find(task.serviceId()).orElseThrow();
+        if (task.nodeId().equals(node.key())) { // else only this forecast has put it there
+            task.mounts(service.name(), node.name())
+                    .filter(mount -> !isMoved(mount, service, node))
+                    .forEach(mount -> leave(mount, service.name(), node));
+        }
+    }
+
+    /// A node that leaves also takes along what ended tasks have written, and the data of services that can only have run there.
+    void abandon(PlannedNode node, List<PlannedNode> remaining) {
+        if (!claims.moving()) {
+            for (ClaimSummary claim : claims.on(node)) {
+                String user =
+                        workload.services().stream()
+                                .filter(each -> claim.holds(each.present()))
+                                .min(Comparator.comparing(each -> each.present().isJob()))
+                                .map(PlannedService::name)
+                                .orElse("");
+                leave(new LocalMount("volume", claim.volume()), user, node);
+            }
+        }
+        List<PlacedTask> started = workload.tasks().started(node.key());
+        for (PlannedService service : workload.services()) {
+            List<PlacedTask> own =
+                    started.stream().filter(task -> task.serviceId().equals(service.id())).toList();
+            own.forEach(task -> leave(task, node));
+            if (own.isEmpty()
+                    && service.isPinnedTo(
+                            node, remaining.stream().filter(each -> each.present() != null))) {
+                LocalMount.in(service.present().spec().task())
+                        .forEach(mount -> leave(mount, service.name(), node));
+            }
+        }
+    }
+
+    /// Whether a volume has left a node, or will.
+    private boolean isMoved(LocalMount mount, PlannedService service, PlannedNode node) {
+        return claims.find(mount.source())
+                .filter(claim -> claim.holds(service.present()))
+                .filter(claim ->
+                        claim.nodeId().equals(node.key())
+                                ? claims.moving()
+                                : !hasOtherData(node, claim))
+                .isPresent();
+    }
+
+    /// Whether a node still has the data that a claim left behind when it was reassigned without a copy.
+    private boolean hasOtherData(PlannedNode node, ClaimSummary claim) {
+        if (reports == null) {
+            reports = client.volumes().reported();
+        }
+        VolumeIdentity claimed = claim.identity();
+        return claimed != null
+                && reports.getOrDefault(node.key(), NodeVolumes.NONE)
+                        .find(claim.volume())
+                        .filter(copy -> !copy.empty())
+                        .filter(copy ->
+                                copy.identity() == null
+                                        || !copy.identity().id().equals(claimed.id()))
+                        .isPresent();
+    }
+}
