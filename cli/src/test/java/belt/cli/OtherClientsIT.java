@@ -7,6 +7,7 @@ import belt.client.ServiceSummary;
 import belt.daemon.testkit.TestNode;
 import belt.model.ContainerSpec;
 import belt.model.HostAccess;
+import belt.model.ServiceSpec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class OtherClientsIT {
         dockerPyKeepsLabels();
         labelsCanBeRemoved();
         containerSettingsSurviveAnUpdate();
-        anOlderBeltKeepsDefaultClaims();
+        beltRemovesAndUndoes();
 
         Files.writeString(
                 cluster.folder().resolve("compose.yaml"),
@@ -137,18 +138,22 @@ class OtherClientsIT {
         assertThat(labels("shop_web")).doesNotContainKey("belt.route.1.host");
     }
 
-    private void anOlderBeltKeepsDefaultClaims() throws Exception {
-        run(
-                """
-                /usr/bin/python3 - <<'END'
-                import docker, os
-                api = docker.APIClient(os.environ["DOCKER_HOST"], user_agent="belt")
-                task = {"ContainerSpec": {"Image": "hello"}}
-                api.create_service(task, name="old", labels={"belt.claims": "a,b", "belt.claims.default": "a"})
-                api.update_service("old", api.inspect_service("old")["Version"]["Index"], task, name="old", labels={})
-                END
-                """);
-        assertThat(labels("old")).isEqualTo(Map.of("belt.claims", "a", "belt.claims.default", "a"));
+    private void beltRemovesAndUndoes() {
+        cluster.belt("service create -d --name plain --replicas 0 hello");
+        ServiceSpec plain = cluster.api().services().require("plain").spec();
+        for (String removal :
+                List.of(
+                        "undo",
+                        "service update -d --label-rm belt.claims --device-rm /dev/fuse plain")) {
+            cluster.belt(
+                    "service update -d --label-add belt.claims=a --device-add /dev/fuse plain");
+            assertThat(labels("plain")).containsOnlyKeys("belt.claims");
+            cluster.belt(removal);
+            assertThat(cluster.api().services().require("plain").spec())
+                    .as(removal)
+                    .isEqualTo(plain);
+        }
+        cluster.belt("service rm plain");
     }
 
     private Map<String, String> labels(String service) {

@@ -7,6 +7,7 @@ import belt.model.FileKind;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -94,7 +95,9 @@ public record HistoryEntry(
     }
 
     private static Edit.@Nullable Labels labels(JsonObject entry, String member) {
-        return entry.has(member) ? new Edit.Labels(entry.textMap(member, "Labels")) : null;
+        return entry.has(member)
+                ? new Edit.Labels(EchoMarkers.unmark(entry.textMap(member, "Labels")))
+                : null;
     }
 
     public Optional<AccessEvent> accessEvent() {

@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.model.FileKind;
 import belt.model.FileSpec;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.SpecCodec;
 import java.util.Map;
 
@@ -69,7 +70,7 @@ public record SharedFile(
                 file.text("ID"),
                 file.number("Version", "Index"),
                 file.text("Spec", "Name"),
-                file.textMap("Spec", "Labels"),
+                EchoMarkers.unmark(file.textMap("Spec", "Labels")),
                 file.text("Spec", "Data"),
                 file);
     }

@@ -136,7 +136,7 @@ class OperatorRightsTest {
 
     @Test
     void onlyAdminsGrantChangeOrRestoreHostAccess() throws Exception {
-        String plain = "\"User\":\"app\"";
+        String plain = "\"User\":\"app\",\"BeltComplete\":true";
         try (TlsCaller deployer = connect(operator(OperatorRole.DEPLOY));
                 TlsCaller admin = connect(operator(OperatorRole.ADMIN))) {
             assertThat(post(deployer, "/services/create", "belt/1", plain).status()).isEqualTo(201);

@@ -30,7 +30,7 @@ public final class ServiceJson {
             o.object("Spec", s -> ServiceSpecJson.members(s, service.spec()));
             ServiceSpec previous = service.previousSpec();
             if (previous != null) {
-                o.object("PreviousSpec", s -> ServiceSpecJson.members(s, previous));
+                o.object("PreviousSpec", s -> ServiceSpecJson.members(s, previous, service.spec()));
             }
             o.object(
                     "Endpoint",

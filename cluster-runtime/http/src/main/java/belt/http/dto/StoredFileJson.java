@@ -3,6 +3,7 @@ package belt.http.dto;
 import belt.core.Bytes;
 import belt.model.FileSpec;
 import belt.model.StoredFile;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.FileSpecJson;
 import belt.spec.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class StoredFileJson {
                                     new FileSpec(
                                             file.kind(),
                                             file.name(),
-                                            file.labels(),
+                                            EchoMarkers.mark(file.labels()),
                                             file.template(),
                                             content == null ? Bytes.empty() : content)));
         });

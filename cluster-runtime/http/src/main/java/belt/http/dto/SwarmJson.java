@@ -4,6 +4,7 @@ import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.NodeDescription.TlsInfo;
 import belt.spec.json.ClusterSpecJson;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.JsonWriter;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,12 @@ public final class SwarmJson {
                 "Spec",
                 s ->
                         ClusterSpecJson.members(
-                                s, withTokens ? cluster.spec() : forEveryRole(cluster.spec())));
+                                s,
+                                withTokens
+                                        ? cluster.spec()
+                                                .withLabels(
+                                                        EchoMarkers.mark(cluster.spec().labels()))
+                                        : forEveryRole(cluster.spec())));
         o.object("TLSInfo", t -> tls(t, cluster));
         o.flag("RootRotationInProgress", cluster.rotation() != null);
         o.array("DefaultAddrPool", cluster.addressPool(), JsonWriter::value);

@@ -55,7 +55,8 @@ public final class ClusterSpecJson {
         Fields raft = said.object("Raft");
         Fields ca = said.object("CAConfig");
         Fields tasks = said.object("TaskDefaults");
-        Map<String, String> labels = said.has("Labels") ? said.textMap("Labels") : now.labels();
+        Map<String, String> labels =
+                said.has("Labels") ? EchoMarkers.unmark(said.textMap("Labels")) : now.labels();
         return new ClusterSpec(
                 said.text("Name").isEmpty() ? now.name() : said.text("Name"),
                 labels,

@@ -162,12 +162,13 @@ final class ContainerSpecJson {
         return text.equals("default") ? "" : text;
     }
 
-    static void write(JsonWriter out, ContainerSpec spec) {
+    static void write(JsonWriter out, ContainerSpec spec, boolean marked) {
         out.object(
                 "ContainerSpec",
                 o -> {
                     process(o, spec);
                     surroundings(o, spec);
+                    o.flagIfTrue(EchoMarkers.MEMBER, marked);
                 });
     }
 

@@ -28,7 +28,7 @@ public final class FileSpecJson {
         return new FileSpec(
                 kind,
                 body.text("Name"),
-                body.textMap("Labels"),
+                EchoMarkers.unmark(body.textMap("Labels")),
                 body.object("Templating").text("Name"),
                 content(body.text("Data")));
     }

@@ -15,13 +15,14 @@ public final class NodeSpecJson {
     public static NodeSpec read(Fields spec) {
         Availability availability = Words.availability(spec, "Availability");
         Role role = Words.role(spec, "Role");
-        return new NodeSpec(spec.text("Name"), spec.textMap("Labels"), role, availability);
+        return new NodeSpec(
+                spec.text("Name"), EchoMarkers.unmark(spec.textMap("Labels")), role, availability);
     }
 
     /// Writes the members of a spec.
     public static void members(JsonWriter o, NodeSpec spec) {
         o.textIfAny("Name", spec.name());
-        o.texts("Labels", spec.labels());
+        o.texts("Labels", o.isRequest() ? spec.labels() : EchoMarkers.mark(spec.labels()));
         o.text("Role", Words.of(spec.role()));
         o.text("Availability", Words.of(spec.availability()));
     }

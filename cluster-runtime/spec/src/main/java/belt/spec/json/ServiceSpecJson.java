@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.model.ContainerFeatures;
 import belt.model.EndpointSpec;
 import belt.model.PortConfig;
 import belt.model.ServiceMode;
@@ -22,7 +23,7 @@ public final class ServiceSpecJson {
     public static ServiceSpec read(Fields spec) {
         return new ServiceSpec(
                 spec.text("Name"),
-                new ServiceSettings(spec.textMap("Labels")),
+                new ServiceSettings(EchoMarkers.unmark(spec.textMap("Labels"))),
                 task(spec),
                 mode(spec.object("Mode")),
                 update(spec.objectIfAny("UpdateConfig")),
@@ -110,9 +111,21 @@ public final class ServiceSpecJson {
 
     /// Writes the members of a stored spec, without defaults.
     public static void members(JsonWriter o, ServiceSpec spec) {
+        members(o, spec, o.isRequest() ? null : spec);
+    }
+
+    /// @param replaced the spec that a client replaces by sending this one back, which determines the {@link EchoMarkers}
+    public static void members(JsonWriter o, ServiceSpec spec, @Nullable ServiceSpec replaced) {
+        boolean marksContainer =
+                replaced != null
+                        && !ContainerFeatures.CURRENT.requiredBy(replaced.container()).isEmpty();
         o.text("Name", spec.name());
-        o.texts("Labels", spec.labels());
-        o.object("TaskTemplate", t -> TaskSpecJson.members(t, spec.task(), true));
+        o.texts(
+                "Labels",
+                replaced == null
+                        ? spec.labels()
+                        : EchoMarkers.mark(spec.labels(), replaced.labels()));
+        o.object("TaskTemplate", t -> TaskSpecJson.members(t, spec.task(), true, marksContainer));
         o.object("Mode", m -> mode(m, spec.mode()));
         update(o, "UpdateConfig", spec.update());
         update(o, "RollbackConfig", spec.rollback());

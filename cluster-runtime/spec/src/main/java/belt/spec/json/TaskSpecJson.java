@@ -123,7 +123,11 @@ public final class TaskSpecJson {
 
     /// @param inService whether this is a service's template: only there does Docker specify the container runtime
     public static void members(JsonWriter o, TaskSpec task, boolean inService) {
-        ContainerSpecJson.write(o, task.container());
+        members(o, task, inService, false);
+    }
+
+    static void members(JsonWriter o, TaskSpec task, boolean inService, boolean marked) {
+        ContainerSpecJson.write(o, task.container(), marked);
         o.object(
                 "Resources",
                 r -> {

@@ -10,8 +10,9 @@ public final class ServicePhrases {
     private ServicePhrases() {}
 
     public static Phrase mode(ServiceSpec spec) {
-        String cron = spec.labels().get(Schedule.CRON);
-        if (cron != null) {
+        Schedule schedule = spec.settings().schedule().value();
+        if (schedule != null) {
+            String cron = schedule.cron().text();
             return spec.mode().isPerNode()
                     ? Phrase.of(
                             "mode.global-cron", "a job on every node with the schedule {0}", cron)

@@ -5,7 +5,6 @@ import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Query;
 import belt.http.server.Router;
-import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -14,6 +13,8 @@ import belt.http.swarm.node.Requests;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.spec.json.EchoMarkers;
+import belt.spec.json.Fields;
 import belt.spec.json.NodeSpecJson;
 import belt.spec.json.Words;
 import java.io.IOException;
@@ -116,15 +117,16 @@ public final class NodesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "node");
-        NodeSpec spec = NodeSpecJson.read(Requests.body(exchange));
+        Fields body = Requests.body(exchange);
+        NodeSpec spec = NodeSpecJson.read(body);
         Node node = cluster.store().read(view -> Lookup.node(view, parts.getFirst()));
         cluster.control()
                 .updateNode(
                         node.id(),
                         version,
                         spec.withLabels(
-                                BeltLabels.afterUpdate(
-                                        exchange, node.spec().labels(), spec.labels())));
+                                EchoMarkers.afterUpdate(
+                                        body, node.spec().labels(), spec.labels())));
         exchange.empty(200);
     }
 

@@ -4,8 +4,6 @@ import belt.core.Secret;
 import belt.http.dto.SwarmJson;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
-import belt.http.swarm.node.BeltLabels;
-import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -19,6 +17,7 @@ import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.check.SwarmCheck;
 import belt.spec.json.ClusterSpecJson;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.Fields;
 import belt.store.StateLabels;
 import java.io.IOException;
@@ -55,7 +54,8 @@ public final class SwarmApi {
     }
 
     private static StateLabels visibleState(Exchange exchange) {
-        return ClientKind.of(exchange) == ClientKind.OLDER_BELT
+        // Versions of belt before 0.3.0 read their state from labels, and send no version.
+        return "belt".equals(exchange.header("User-Agent"))
                         || exchange.query().strictFlag(LegacyForms.LABELS_PARAMETER)
                 ? StateLabels.ALL
                 : StateLabels.RULES;
@@ -81,7 +81,7 @@ public final class SwarmApi {
 
         ClusterSpec sent = ClusterSpecJson.read(body, now);
         ClusterSpec wanted =
-                sent.withLabels(BeltLabels.afterUpdate(exchange, now.labels(), sent.labels()));
+                sent.withLabels(EchoMarkers.afterUpdate(body, now.labels(), sent.labels()));
         SwarmCheck.check(wanted);
         if (rotation.unlockKey() && !wanted.autoLockManagers()) {
             throw ApiError.badRequest("cannot rotate because autolock is not turned on");

@@ -8,6 +8,7 @@ import belt.http.swarm.node.LocalNode;
 import belt.model.Edit;
 import belt.model.PastChange;
 import belt.spec.json.ClusterSpecJson;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.NetworkSpecJson;
 import belt.spec.json.NodeSpecJson;
@@ -53,7 +54,7 @@ public final class HistoryApi {
             case Edit.OfService(var id, var before, var after) -> {
                 String name = after != null ? after.name() : before == null ? "" : before.name();
                 object(o, "service", id.value(), name);
-                spec(o, "Before", before, ServiceSpecJson::members);
+                spec(o, "Before", before, (w, spec) -> ServiceSpecJson.members(w, spec, after));
                 spec(o, "After", after, ServiceSpecJson::members);
             }
             case Edit.OfNode(var id, var hostname, var before, var after) -> {
@@ -69,8 +70,8 @@ public final class HistoryApi {
             }
             case Edit.OfFile(var kind, var id, var name, var before, var after) -> {
                 object(o, kind.toString(), id, name);
-                spec(o, "Before", before, (w, labels) -> file(w, name, labels));
-                spec(o, "After", after, (w, labels) -> file(w, name, labels));
+                spec(o, "Before", before, (w, labels) -> file(w, name, labels, after));
+                spec(o, "After", after, (w, labels) -> file(w, name, labels, after));
             }
             case Edit.OfCluster(var before, var after) -> {
                 object(o, "cluster", "", after.name());
@@ -99,8 +100,13 @@ public final class HistoryApi {
         }
     }
 
-    private static void file(JsonWriter o, String name, Edit.Labels labels) {
+    private static void file(
+            JsonWriter o, String name, Edit.Labels labels, Edit.@Nullable Labels after) {
         o.text("Name", name);
-        o.texts("Labels", labels.values());
+        o.texts(
+                "Labels",
+                after == null
+                        ? labels.values()
+                        : EchoMarkers.mark(labels.values(), after.values()));
     }
 }

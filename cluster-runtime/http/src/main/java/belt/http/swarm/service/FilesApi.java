@@ -5,8 +5,6 @@ import belt.http.dto.StoredFileJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
-import belt.http.swarm.node.BeltLabels;
-import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.ClientRole;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
@@ -20,6 +18,8 @@ import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import belt.spec.check.FileCheck;
+import belt.spec.json.EchoMarkers;
+import belt.spec.json.Fields;
 import belt.spec.json.FileSpecJson;
 import belt.store.SystemState;
 import java.io.IOException;
@@ -124,7 +124,8 @@ public final class FilesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, kind.toString());
-        FileSpec wanted = FileSpecJson.read(kind, Requests.body(exchange));
+        Fields body = Requests.body(exchange);
+        FileSpec wanted = FileSpecJson.read(kind, body);
         StoredFile file = find(exchange, cluster, parts);
         if (LegacyForms.findSecretForm(file).isPresent()
                 || LegacyForms.findSecretForm(file.withLabels(wanted.labels())).isPresent()) {
@@ -146,9 +147,7 @@ public final class FilesApi {
                 .relabelFile(
                         file.id(),
                         version,
-                        ClientKind.of(exchange).isBelt()
-                                ? wanted.labels()
-                                : BeltLabels.merge(file.labels(), wanted.labels()));
+                        EchoMarkers.afterUpdate(body, file.labels(), wanted.labels()));
         exchange.empty(200);
     }
 

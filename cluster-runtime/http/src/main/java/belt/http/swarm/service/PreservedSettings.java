@@ -1,61 +1,117 @@
 package belt.http.swarm.service;
 
-import belt.core.ClaimLabel;
 import belt.core.StackLabel;
-import belt.http.server.Exchange;
-import belt.http.swarm.node.BeltLabels;
-import belt.http.swarm.node.ClientKind;
+import belt.http.server.ApiVersion;
 import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
 import belt.model.Privileges;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.route.Acme;
+import belt.model.route.Route;
+import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
 import belt.model.setting.ServiceSettings;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.Fields;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A service update, completed with the settings of belt that its client does not know.
+/// A service update, completed with the settings of belt that its client has not seen; see {@link EchoMarkers}.
 ///
 /// @param warnings tell the client what was kept
 record PreservedSettings(ServiceSpec spec, List<String> warnings) {
+    /// A setting that consists of several labels. An update that has its defining label replaces all of them.
+    private record Compound(Pattern labels, Pattern defining) {
+        Compound(String prefix, String definingSuffix) {
+            this(Pattern.compile(prefix + ".*"), Pattern.compile(prefix + definingSuffix));
+        }
+    }
 
+    /// `x-belt` numbers its routes, and the same file may add named ones as labels.
+    private static final List<Compound> COMPOUNDS =
+            List.of(
+                    new Compound(Pattern.quote(Route.PREFIX) + "[0-9]+\\.", "host"),
+                    new Compound(Pattern.quote(Route.PREFIX) + "(?![0-9]+\\.)", ".*\\.host"),
+                    new Compound(Pattern.quote(Acme.PREFIX), "directory"),
+                    new Compound(Pattern.quote(Autoscale.PREFIX), "max"),
+                    new Compound(Pattern.quote(Schedule.CRON), ""));
+
+    /// @param version determines which members the body can have
     /// @param body the request from which `sent` was read
     static PreservedSettings of(
-            Exchange exchange, Fields body, ServiceSpec stored, ServiceSpec sent) {
+            ApiVersion version, Fields body, ServiceSpec stored, ServiceSpec sent) {
         Fields task = body.object("TaskTemplate");
-        ServiceSpec completed =
-                ClientKind.of(exchange).isBelt()
+        Fields container = task.object("ContainerSpec");
+        ServiceSpec spec =
+                container.flag(EchoMarkers.MEMBER)
                         ? sent
                         : sent.withTask(
                                 sent.task()
                                         .withContainer(
                                                 container(
-                                                        exchange,
-                                                        task.object("ContainerSpec"),
+                                                        version,
+                                                        container,
                                                         stored.container(),
                                                         sent.container())));
         if (!body.has("Dialect")
-                && !completed.container().taskOptions().equals(sent.container().taskOptions())) {
+                && !spec.container().taskOptions().equals(sent.container().taskOptions())) {
             // The dialect is preserved together with the task options that implement it.
-            completed = completed.withDialect(stored.dialect());
+            spec = spec.withDialect(stored.dialect());
         }
-        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT) {
-            // It sends a private port of a compose file as a public one, which then fails
-            // validation.
-            completed = completed.withPrivatePorts(stored.privatePorts());
+        if (EchoMarkers.hasCompleteLabels(body)) {
+            return new PreservedSettings(spec, List.of());
         }
-        return labelsAndMode(exchange, task, stored, completed);
+        spec = spec.withSettings(settings(body, stored, sent));
+        var warnings = new ArrayList<>(warnings(spec, sent));
+        if (stored.schedule().isPresent()
+                && !sent.settings().schedule().isGiven()
+                && sent.replicated()) {
+            spec = asImpliedJob(spec, stored, task.has("RestartPolicy"));
+        }
+        if (resetsAutoscaledReplicas(stored, sent)) {
+            spec = spec.withMode(stored.mode());
+            warnings.add(
+                    "kept the autoscaled replica count %d; to change it, run docker service scale %s=%d"
+                            .formatted(stored.replicas(), spec.name(), sent.replicas()));
+        }
+        return new PreservedSettings(spec, warnings);
+    }
+
+    private static ServiceSettings settings(Fields body, ServiceSpec stored, ServiceSpec sent) {
+        var kept = new HashMap<>(stored.labels());
+        for (Compound compound : COMPOUNDS) {
+            if (sent.labels().keySet().stream().anyMatch(compound.defining().asMatchPredicate())) {
+                kept.keySet().removeIf(compound.labels().asMatchPredicate());
+            }
+        }
+        var merged = new ServiceSettings(EchoMarkers.afterUpdate(body, kept, sent.labels()));
+        // A file that lists some claims as a label does not list those that belt added.
+        var volumes = new LinkedHashSet<>(stored.claims().volumes());
+        volumes.addAll(sent.claims().volumes());
+        return merged.claims().volumes().containsAll(volumes)
+                ? merged
+                : merged.withClaims(merged.claims().withVolumes(volumes));
+    }
+
+    /// The count in a stack file is only the initial one, and so is that of a client that is unaware of the scaling.
+    private static boolean resetsAutoscaledReplicas(ServiceSpec stored, ServiceSpec sent) {
+        return stored.autoscale().isPresent()
+                && (sent.autoscale().isEmpty() || sent.labels().containsKey(StackLabel.NAME))
+                && stored.replicas() > 0
+                && sent.replicas() > 0
+                && stored.replicas() != sent.replicas();
     }
 
     /// Keeps the members that Docker's API lacks, unless the request names them.
     private static ContainerSpec container(
-            Exchange exchange, Fields body, ContainerSpec stored, ContainerSpec sent) {
+            ApiVersion version, Fields body, ContainerSpec stored, ContainerSpec sent) {
         ContainerSpec spec =
                 ContainerFeatures.CURRENT.restore(
                         stored,
@@ -64,7 +120,7 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                                 !body.has(
                                         Character.toUpperCase(name.charAt(0)) + name.substring(1)));
         // Before API 1.44, the SELinux context was the only security option.
-        if (!exchange.version().before(44)
+        if (!version.before(44)
                 || Stream.of("NoNewPrivileges", "Seccomp", "AppArmor")
                         .anyMatch(body.object("Privileges")::has)) {
             return spec;
@@ -79,62 +135,6 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                                 kept.appArmor(),
                                 sent.privileges().selinux()))
                 .build();
-    }
-
-    private static PreservedSettings labelsAndMode(
-            Exchange exchange, Fields task, ServiceSpec stored, ServiceSpec sent) {
-        // An inspected spec has a runtime, and one converted from a compose file has none.
-        boolean edited = !task.text("Runtime").isEmpty();
-        boolean dropsDefaults =
-                stored.labels().containsKey(ClaimLabel.DEFAULT)
-                        && !sent.labels().containsKey(ClaimLabel.DEFAULT);
-        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT && (!edited || dropsDefaults)) {
-            return new PreservedSettings(
-                    sent.withLabels(
-                            BeltLabels.merge(unknownToOlderBelt(stored.labels()), sent.labels())),
-                    List.of());
-        }
-        boolean authoritative =
-                switch (ClientKind.of(exchange)) {
-                    case BELT, OLDER_BELT -> true;
-                    // `docker service update` sends this parameter unless it sends credentials.
-                    case DOCKER_CLI ->
-                            edited || !exchange.query().text("registryAuthFrom").isEmpty();
-                    case OTHER -> false;
-                };
-        if (authoritative) {
-            return new PreservedSettings(sent, List.of());
-        }
-        ServiceSpec spec = sent.withLabels(BeltLabels.merge(stored.labels(), sent.labels()));
-        if (stored.schedule().isPresent()
-                && !sent.labels().containsKey(Schedule.CRON)
-                && sent.mode() instanceof ServiceMode.Replicated) {
-            spec = asImpliedJob(spec, stored, task.has("RestartPolicy"));
-        }
-        boolean scalesOnPurpose =
-                edited
-                        || (sent.autoscale().isPresent()
-                                && !sent.labels().containsKey(StackLabel.NAME));
-        if (!scalesOnPurpose
-                && stored.autoscale().isPresent()
-                && stored.replicas() > 0
-                && sent.replicas() > 0) {
-            spec = spec.withMode(stored.mode());
-        }
-        return new PreservedSettings(spec, warnings(spec, sent));
-    }
-
-    private static Map<String, String> unknownToOlderBelt(Map<String, String> stored) {
-        var unknown = new HashMap<>(stored);
-        unknown.keySet().retainAll(Set.of(ClaimLabel.DEFAULT, ClaimLabel.OVERLAP));
-        List<String> defaults = List.of(stored.getOrDefault(ClaimLabel.DEFAULT, "").split(",", -1));
-        List<String> claims =
-                new ServiceSettings(stored)
-                        .claims().volumes().stream().filter(defaults::contains).toList();
-        if (!claims.isEmpty()) {
-            unknown.put(ClaimLabel.NAME, String.join(",", claims));
-        }
-        return unknown;
     }
 
     /// `x-belt.schedule` turns a service without a mode into a job that is not restarted and has no rolling updates.

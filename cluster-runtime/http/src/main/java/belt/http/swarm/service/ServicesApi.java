@@ -195,7 +195,7 @@ public final class ServicesApi {
         } else {
             // Docker gives a spec without a name a random one, then rejects it as a rename
             ServiceSpec named = sent.name().isEmpty() ? sent.withName(service.spec().name()) : sent;
-            var preserved = PreservedSettings.of(exchange, body, service.spec(), named);
+            var preserved = PreservedSettings.of(exchange.version(), body, service.spec(), named);
             ServiceSpec spec = preserved.spec();
             warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);

@@ -2,7 +2,6 @@ package belt.http.swarm.service;
 
 import belt.core.StackLabel;
 import belt.http.server.Exchange;
-import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
 import belt.model.Service;
 import belt.model.StoredFile;
@@ -19,7 +18,7 @@ final class StackBackupJobs {
     /// Whether the `docker` command lists the services of one stack in order to change them. For display it also requests their status.
     static boolean areHiddenFrom(Exchange exchange, Filters filters) {
         List<String> labels = filters.all("label");
-        return ClientKind.of(exchange) == ClientKind.DOCKER_CLI
+        return isDockerCli(exchange)
                 && !exchange.query().strictFlag("status")
                 && !filters.has("name")
                 && !filters.has("id")
@@ -39,7 +38,7 @@ final class StackBackupJobs {
     /// @param reference how the request names the service; `docker stack rm` uses the id
     static List<Service> removedWith(
             Exchange exchange, View view, Service service, String reference) {
-        if (ClientKind.of(exchange) != ClientKind.DOCKER_CLI
+        if (!isDockerCli(exchange)
                 || isBackup(service)
                 || !service.id().value().equals(reference)) {
             return List.of();
@@ -57,7 +56,7 @@ final class StackBackupJobs {
     /// The backup jobs to remove before a secret, if nothing else is left of their stack.
     static List<Service> removedWith(
             Exchange exchange, View view, StoredFile file, String reference) {
-        if (ClientKind.of(exchange) != ClientKind.DOCKER_CLI || !file.id().equals(reference)) {
+        if (!isDockerCli(exchange) || !file.id().equals(reference)) {
             return List.of();
         }
         return usersInStack(view, file).stream()
@@ -71,6 +70,11 @@ final class StackBackupJobs {
                 .filter(each ->
                         stack != null && stack.equals(each.spec().labels().get(StackLabel.NAME)))
                 .toList();
+    }
+
+    private static boolean isDockerCli(Exchange exchange) {
+        String agent = exchange.header("User-Agent");
+        return agent != null && agent.startsWith("Docker-Client");
     }
 
     private static boolean isBackup(Service service) {
