@@ -100,6 +100,17 @@ class ComposeDataTest {
     }
 
     @Test
+    void aStackCanOptOutOfTheImageCheck() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"), "services: {db: {image: '127.0.0.1:1/db'}}");
+        BeltRun ci = world.pipeline(folder, "deploy");
+        ci.belt(1, "stack", "deploy", "-d", "shop");
+        assertThat(cluster.api().services().list()).isEmpty();
+
+        ci.belt(0, "stack", "deploy", "-d", "--resolve-image", "never", "shop");
+    }
+
+    @Test
     void aRollbackRestartsAServiceWhoseFilesAJobHasReplaced() throws IOException {
         world.push(folder, "app:1", "null");
         Path code =

@@ -104,6 +104,26 @@ class PipelineTest {
     }
 
     @Test
+    void aRoleLimitStopsADeploymentBeforeItsFirstChange() throws IOException {
+        try (ServedWorld world = ServedWorld.in(folder, 1)) {
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    "services: {app: {image: hello}, vpn: {image: hello, privileged: true}}");
+            world.run().belt(0, words(UP));
+            Files.writeString(
+                    checkout.resolve("compose.yaml"),
+                    "services: {app: {image: hello, user: ci}, vpn: {image: hello}}");
+            BeltRun ci = world.pipeline(checkout, "deploy");
+
+            ci.belt(4, words(UP));
+
+            assertThat(ci.err).contains("have host access: shop_vpn");
+            assertThat(world.served().nodes().api().services().require("shop_app").previousSpec())
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void theWorkerChecksTheRoleOfARelayedClient() {
         try (ServedWorld world = ServedWorld.in(folder, 2)) {
             world.run()

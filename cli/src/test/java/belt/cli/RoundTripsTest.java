@@ -86,6 +86,8 @@ class RoundTripsTest {
         writeClusterFile("compose: compose.yaml");
         compare(
                 pair("image: registry.invalid/web#", "{mode: replicated-job}"),
+                // The registry does not exist.
+                "stack deploy --resolve-image never shop",
                 "up",
                 "stack deploy shop",
                 "stack deploy -d shop");

@@ -39,6 +39,10 @@ record ServedWorld(BeltRun run, ServedCluster served) implements AutoCloseable {
     ///
     /// @param volumes the JSON of its volumes
     void push(Path folder, String name, String volumes) throws IOException {
+        push(run, folder, name, volumes);
+    }
+
+    static void push(BeltRun run, Path folder, String name, String volumes) throws IOException {
         try (OutputStream out = Files.newOutputStream(folder.resolve("image.tar"))) {
             var tar = new TarOutput(out);
             tar.file(

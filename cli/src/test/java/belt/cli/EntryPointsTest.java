@@ -1,0 +1,231 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.daemon.testkit.TestNode;
+import belt.model.Dialect;
+import belt.model.route.ProxyLabels;
+import belt.model.state.StackReleases;
+import belt.operations.applications.project.DeployedProject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// For generated projects, all commands that deploy one dialect plan the same steps and refuse the same files, without changing anything.
+/// `-Dbelt.seeds=N` runs more seeds.
+@Tag("slow")
+class EntryPointsTest {
+    /// Services that must be refused, by a part of the expected message.
+    private static final Map<String, String> FLAWS =
+            Map.of(
+                    "image.not-pulled", "{image: '127.0.0.1:1/missing'}",
+                    "has no image", "{image: belt.internal/missing}",
+                    "already published by other",
+                            "{image: belt.internal/app:1, ports: ['7999:80']}",
+                    "stop_signal", "{image: belt.internal/app:1, stop_signal: NONSENSE}",
+                    "too-many-tasks",
+                            "{image: belt.internal/app:1, deploy: {replicas: 900000000}}");
+
+    /// @param key the line of `belt.yaml` that selects the Compose file
+    private record Entry(String command, String key) {}
+
+    private record Outcome(int exit, List<String> lines) {}
+
+    @AutoClose private static HostedCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = HostedCluster.startAlone();
+        TestNode node = cluster.hosts().nodes().node("node1");
+        node.stop();
+        node.machine().keepingImages();
+        node.start();
+        cluster.hosts().nodes().awaitReady();
+        cluster.await("the node stores images", () -> cluster.node("node1").keepsImages());
+        cluster.hosts().nodes().tasks().exit(task -> task.spec().name().endsWith("_once"), 0);
+        ServedWorld.push(cluster.operator(), cluster.folder(), "app:1", "null");
+        ServedWorld.push(cluster.operator(), cluster.folder(), "app:2", "{\"/cache\": {}}");
+        cluster.belt("service create -d --name other --publish 7999:80 hello");
+    }
+
+    static Stream<Arguments> projects() {
+        return IntStream.rangeClosed(1, Integer.getInteger("belt.seeds", 1))
+                .boxed()
+                .flatMap(seed ->
+                        Stream.of(Dialect.values()).map(dialect -> Arguments.of(dialect, seed)));
+    }
+
+    @ParameterizedTest(name = "{0}, seed {1}")
+    @MethodSource("projects")
+    void entryPointsAgree(Dialect dialect, int seed) throws IOException {
+        String name = dialect.name().toLowerCase(Locale.ROOT) + seed;
+        var random = new SplittableRandom(name.hashCode());
+        List<Entry> entries =
+                switch (dialect) {
+                    case STACK ->
+                            List.of(
+                                    new Entry("up", "stack: compose.yaml"),
+                                    new Entry("up", "compose: compose.yaml"),
+                                    new Entry("stack deploy -d --prune " + name, ""));
+                    case COMPOSE ->
+                            List.of(
+                                    new Entry("up", "project: ."),
+                                    new Entry("compose up -d --remove-orphans", ""));
+                };
+        try {
+            // Without ports, because belt up would wait for them to respond.
+            write("compose.yaml", project(name, random, 1).replaceAll(" +(ports|x-belt):.*\n", ""));
+            assertThat(agreed(entries, " --plan").lines())
+                    .anyMatch(line -> line.startsWith("+ service"));
+            // belt up removes only the services that it has created.
+            deploy(entries.getFirst());
+            awaitExit(name);
+            assertThat(agreed(entries, " --plan").lines().contains("~ service " + name + "_once"))
+                    .as("restarts an exited container")
+                    .isEqualTo(dialect == Dialect.COMPOSE);
+
+            String next = project(name, random, 2);
+            List<Object> before = state();
+            for (Map.Entry<String, String> flaw : new TreeMap<>(FLAWS).entrySet()) {
+                write("compose.yaml", next + "  wrong: " + flaw.getValue() + "\n");
+                Outcome refusal = agreed(entries, "");
+                assertThat(refusal.exit()).as(flaw.getKey()).isNotZero();
+                assertThat(refusal.lines()).anyMatch(line -> line.contains(flaw.getKey()));
+                assertThat(state()).as(flaw.getKey()).isEqualTo(before);
+            }
+
+            write("compose.yaml", next);
+            assertThat(agreed(entries, " --plan").lines()).contains("~ service " + name + "_s0");
+            deploy(entries.getLast());
+            awaitExit(name);
+            assertThat(run(entries.getFirst(), " --plan").lines())
+                    .noneMatch(line -> line.contains("service " + name + "_s"));
+            List<Entry> rollbacks =
+                    List.of(
+                            new Entry("stack rollback " + name, ""),
+                            new Entry("compose rollback", ""));
+            assertThat(agreed(rollbacks, " --plan").lines()).contains("~ service " + name + "_s0");
+        } finally {
+            cluster.operator().run("stack", "rm", name);
+        }
+    }
+
+    private static void awaitExit(String name) {
+        ServiceSummary once = cluster.api().services().require(name + "_once");
+        cluster.await(
+                once.name() + " has exited",
+                () ->
+                        DeployedProject.tasks(cluster.api(), once)
+                                .anyMatch(task -> task.state().terminal()));
+    }
+
+    private static String project(String name, SplittableRandom random, int version)
+            throws IOException {
+        write("settings.conf", name + random.nextInt(2));
+        var text =
+                new StringBuilder(
+                        """
+                        name: %s
+                        networks: {back: {}}
+                        secrets: {key: {file: ./settings.conf}}
+                        volumes: {data0: {}, data1: {}, data2: {}, data3: {}}
+                        services:
+                          once:
+                            image: belt.internal/app:1
+                            networks: [default, back]
+                            secrets: [key]
+                            deploy: {restart_policy: {condition: on-failure}, update_config: {monitor: 1ms}}
+                        """
+                                .formatted(name));
+        int count = random.nextInt(2, 5);
+        for (int i = 0; i < count; i++) {
+            text.append(
+                    "  s%d:\n    image: belt.internal/app:%d\n".formatted(i, random.nextInt(1, 3)));
+            text.append("    environment: {VERSION: %d}\n".formatted(i == 0 ? version : 0));
+            text.append("    deploy: {update_config: {monitor: 1ms}}\n");
+            Stream.of(
+                            "ports: ['%s800%d:80']"
+                                    .formatted(random.nextBoolean() ? "" : "127.0.0.1:", i),
+                            random.nextBoolean()
+                                    ? "volumes: ['data" + i + ":/data']"
+                                    : "volumes: ['./settings.conf:/settings.conf:ro']",
+                            "networks: [back]",
+                            "secrets: [key]",
+                            "restart: always",
+                            "x-belt: {routes: [{host: s" + i + ".test, port: 80, https: false}]}",
+                            i == 0 ? "user: nobody" : "depends_on: [s" + random.nextInt(i) + "]")
+                    .filter(_ -> random.nextBoolean())
+                    .forEach(line -> text.append(line.indent(4)));
+        }
+        return text.toString();
+    }
+
+    private static List<Object> state() {
+        ClusterClient api = cluster.api();
+        return List.of(
+                api.services().list().stream()
+                        .map(ServiceSummary::spec)
+                        .filter(spec -> !ProxyLabels.isProxy(spec.labels()))
+                        .toList(),
+                api.resources().list(StackReleases.KIND),
+                api.system().history().size());
+    }
+
+    private static void deploy(Entry entry) throws IOException {
+        Outcome outcome = run(entry, "");
+        assertThat(outcome.exit()).as("%s: %s", entry, outcome).isZero();
+    }
+
+    private static Outcome agreed(List<Entry> entries, String options) throws IOException {
+        Outcome first = run(entries.getFirst(), options);
+        for (Entry entry : entries.subList(1, entries.size())) {
+            assertThat(run(entry, options))
+                    .as(
+                            "%s%s of%n%s",
+                            entry,
+                            options,
+                            Files.readString(cluster.folder().resolve("compose.yaml")))
+                    .isEqualTo(first);
+        }
+        return first;
+    }
+
+    /// The planned changes or the error, without the padding and the directory that only `belt up` adds.
+    private static Outcome run(Entry entry, String options) throws IOException {
+        write(
+                "belt.yaml",
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n"
+                        + entry.key());
+        BeltRun run = cluster.operator();
+        int exit = run.run(HostedCluster.words(entry.command() + options));
+        return new Outcome(
+                exit,
+                Stream.concat(
+                                run.out
+                                        .lines()
+                                        .filter(line ->
+                                                line.matches("[-+~ ] .*")
+                                                        && !line.contains("wait: ")),
+                                run.err.lines().dropWhile(line -> !line.startsWith("belt: ")))
+                        .map(line -> line.replace(cluster.folder() + "/", "").replaceAll(" +", " "))
+                        .toList());
+    }
+
+    private static void write(String name, String text) throws IOException {
+        Files.writeString(cluster.folder().resolve(name), text);
+    }
+}
