@@ -4,7 +4,9 @@ import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.deploy.Deployer;
+import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.deploy.PortRules;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.monitor.MonitorRules;
@@ -17,6 +19,7 @@ import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
+import belt.operations.workspace.cluster.FolderRole;
 import belt.operations.workspace.invocation.Invocation;
 import java.util.Map;
 
@@ -61,6 +64,13 @@ public final class ApplicationsWiring {
     /// For images that need no credentials.
     public Deployer deployer() {
         return deployer(ImageLogins.NONE);
+    }
+
+    public DeploymentPorts deploymentPorts() throws InterruptedException {
+        return new DeploymentPorts(
+                new PortRules(new MachinesWiring(context).keptRules(), context.out()),
+                () -> PortRules.published(access.apis().recentManager().services().list()),
+                FolderRole.findRestricted(context.cluster()).isEmpty());
     }
 
     public DeploymentWait deploymentWait() {

@@ -1,21 +1,23 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.PortRules;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.machines.firewall.SiteRules;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.FolderRole;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Protocol;
-import belt.provider.PortRange;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +38,6 @@ public record FileRules(
         SiteRules siteRules,
         PlannedSites plannedSites,
         Reporter out) {
-    private static final int SSH = 22;
 
     /// A plan with the steps for the firewalls. Rules between sites come first, since the managers may need them to
     /// agree; ports come last, when every provider has its firewall.
@@ -113,6 +114,9 @@ public record FileRules(
 
     /// Updates the folder's record where a firewall already has the right rules, so that new regions get them too. Changes no firewall.
     void recordExisting() throws InterruptedException {
+        if (lacksRole()) {
+            return;
+        }
 
         Map<String, List<PublishedPort>> live = live();
         for (String provider : providers()) {
@@ -137,25 +141,32 @@ public record FileRules(
                 steps.add(new UpStep.OpenChosenPorts(provider, unchosen));
             }
         }
+        if (lacksRole()) {
+            steps.forEach(step ->
+                    out.warnOnce(
+                            "your role cannot change firewalls, so new ports stay closed until an admin applies this step: "
+                                    + step.planned().line()));
+            return List.of();
+        }
         return steps;
     }
 
     /// The services with a port of the mesh whose number is not known.
     private List<String> unchosen(Map<String, List<PublishedPort>> live) {
-        return compose.publicPorts().entrySet().stream()
+        return numbered(live).entrySet().stream()
                 .filter(service ->
                         service.getValue().stream()
-                                .anyMatch(port ->
-                                        !port.host() && number(service.getKey(), port, live) == 0))
+                                .anyMatch(port -> !port.host() && port.published() == 0))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     private Map<String, List<PublishedPort>> live() throws InterruptedException {
-        return providers().isEmpty() || unchosen(Map.of()).isEmpty()
+        return providers().isEmpty()
+                        || (unchosen(Map.of()).isEmpty()
+                                && providers().stream().noneMatch(portRules()::hasDeploymentRules))
                 ? Map.of()
-                : apis.manager().client().services().list().stream()
-                        .collect(Collectors.toMap(ServiceSummary::name, ServiceSummary::ports));
+                : PortRules.published(apis.manager().client().services().list());
     }
 
     /// Also those whose machines the file does not name: the mesh answers on every node.
@@ -170,18 +181,9 @@ public record FileRules(
     }
 
     private List<FirewallRule> wanted(String provider, Map<String, List<PublishedPort>> live) {
-        var ports = new ArrayList<PortRange>();
-        compose.publicPorts()
-                .forEach((service, published) -> {
-                    for (PublishedPort port : published) {
-                        PortRange.find(number(service, port, live) + "/" + port.protocol())
-                                .filter(range -> mayOpen(provider, service, range))
-                                .ifPresent(ports::add);
-                    }
-                });
-        var rules =
-                new ArrayList<>(
-                        ClusterRules.published(PortRange.joined(ports), "published by belt up"));
+        var others = new HashMap<>(live);
+        compose.allServices().forEach(others::remove);
+        var rules = new ArrayList<>(portRules().forFile(provider, numbered(live), others));
         file.services().stream()
                 .map(ClusterFile.Service::wanted)
                 .filter(each -> each.exec() && each.task().networks().isEmpty())
@@ -194,33 +196,20 @@ public record FileRules(
         return rules;
     }
 
-    /// Wherever the service does not get such a port, the rule would expose what else listens there.
-    private boolean mayOpen(String provider, String service, PortRange port) {
-        boolean reserved = port.covers(Protocol.TCP, SSH) || ClusterRules.isBelts(port);
-        if (reserved) {
-            out.warnOnce(
-                    "port "
-                            + port
-                            + " of "
-                            + service
-                            + " stays closed at "
-                            + provider
-                            + ": the nodes use it themselves");
-        }
-        return !reserved;
+    /// The ports of the files, with the numbers that the cluster has chosen so far.
+    private Map<String, List<PublishedPort>> numbered(Map<String, List<PublishedPort>> live) {
+        var ports = new LinkedHashMap<>(compose.publicPorts());
+        ports.replaceAll(
+                (service, own) -> PortRules.numbered(own, live.getOrDefault(service, List.of())));
+        return ports;
     }
 
-    /// 0 if it is not known.
-    private static int number(
-            String service, PublishedPort port, Map<String, List<PublishedPort>> live) {
-        if (port.published() > 0 || port.host()) {
-            return port.published();
-        }
-        return live.getOrDefault(service, List.of()).stream()
-                .filter(each -> each.target() == port.target() && !each.host())
-                .filter(each -> each.protocol().equals(port.protocol()))
-                .mapToInt(PublishedPort::published)
-                .max()
-                .orElse(0);
+    private PortRules portRules() {
+        return new PortRules(kept, out);
+    }
+
+    /// A dry run shows any role what an admin's run would do.
+    private boolean lacksRole() {
+        return cluster.access().writes() && FolderRole.findRestricted(cluster).isPresent();
     }
 }

@@ -8,15 +8,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.operations.applications.deploy.DeploymentPorts;
+import belt.operations.applications.deploy.PortRules;
+import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.FirewallWorld;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
+import belt.operations.workspace.plan.Exclusive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileRulesTest {
     @TempDir Path folder;
     private FirewallWorld world;
+    private final Map<String, List<PublishedPort>> deployed = new HashMap<>();
 
     @BeforeEach
     void begin() {
@@ -151,6 +159,58 @@ class FileRulesTest {
                 .filteredOn(rule -> rule.endsWith("::/0"))
                 .containsExactlyInAnyOrder("tcp 30000 from ::/0", "udp 9000-9099 from ::/0");
         assertThat(rules.ports(live)).isEmpty();
+    }
+
+    /// Deploys the service `shop_web` without the cluster file.
+    private void deploy(boolean admin, boolean consent, String... ports)
+            throws InterruptedException {
+        world.said.clear();
+        var deployment =
+                new DeploymentPorts(
+                        new PortRules(new MachinesWiring(world.context).keptRules(), world),
+                        () -> Map.copyOf(deployed),
+                        admin);
+        deployed.put("shop_web", Stream.of(ports).map(PublishedPort::parse).toList());
+        deployment.update(
+                Set.of("shop_web"),
+                (_, closed, _) -> consent ? closed : List.of(),
+                Exclusive.Section::run);
+    }
+
+    @Test
+    void anotherDeploymentOpensPortsOnlyWithConsentAndWhileTheyArePublished()
+            throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        world.apply(AWS, "192.0.2.7/32", Optional.of(List.of("7000-7099")));
+        up(AWS, "'80:80'");
+        List<String> before = world.ec2Rules(EAST);
+
+        deploy(true, false, "8080:80", "7001:80");
+        assertThat(world.said).singleElement().asString().contains("is closed for 8080/tcp;");
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
+
+        deploy(true, true, "8080:80", "7001:80", "2376:80@host");
+        assertThat(world.ec2Rules(EAST))
+                .filteredOn(rule -> !before.contains(rule))
+                .containsExactlyInAnyOrder("tcp 8080 from 0.0.0.0/0", "tcp 8080 from ::/0");
+        assertThat(rules(AWS, "'80:80'", "").ports(deployed)).isEmpty();
+        deploy(true, false, "8080:80");
+        assertThat(world.said).isEmpty();
+
+        deploy(true, false, "8081:80");
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
+    }
+
+    @Test
+    void aPipelineIsToldOnceThatANewPortIsClosed() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        List<String> before = world.ec2Rules(EAST);
+
+        deploy(false, true, "8080:80");
+        assertThat(world.said).singleElement().asString().contains("is closed for 8080/tcp unless");
+        deploy(false, true, "8080:80");
+        assertThat(world.said).isEmpty();
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
     }
 
     @Test

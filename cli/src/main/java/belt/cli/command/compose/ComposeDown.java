@@ -5,10 +5,10 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
 import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectVolumes;
 import belt.operations.applications.project.ProjectRemoval;
@@ -110,7 +110,7 @@ final class ComposeDown implements Command {
                     }
                 })
                 .run(() -> {
-                    new ApplicationsWiring(call.invocation()).deployer().deploy(removal.plan());
+                    DeployRun.remove(call, removal.plan());
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }

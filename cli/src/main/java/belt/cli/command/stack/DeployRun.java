@@ -2,18 +2,25 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
 import belt.operations.Progress;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.Deployment;
+import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Exclusive;
+import belt.provider.PortRange;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
@@ -36,11 +43,14 @@ public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins 
         Deployment deployment =
                 applications.deployer(logins).check(plan, stack.services().values());
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
+        DeploymentPorts ports = applications.deploymentPorts();
+        Set<String> services = stack.services().keySet();
         Execution execution =
                 Execution.of(call, plan.planned())
                         .namingCluster()
                         .binding(plan.inputs())
                         .showing(call.out()::announce)
+                        .noting(() -> ports.preview(plan, services))
                         .checking(deployment::prepare)
                         .guarded(guard, RelocationGuard::confirmUpdate);
         return questions
@@ -54,8 +64,35 @@ public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins 
                                     : null) {
                         deployment.execute(plan, guard.relocation().reassignments());
                     }
+                    ports.update(services, this::consent, lock(call));
                     return afterwards.run();
                 });
+    }
+
+    /// `-y` is not consent. A port that the operator has left closed causes no further question, and no rollback opens it.
+    private List<PortRange> consent(
+            String provider, List<PortRange> closed, List<PortRange> added) {
+        if (call.prompt().accepts(Risk.EXPOSE)) {
+            return plan.isRollback() ? added : closed;
+        }
+        boolean asks =
+                !added.isEmpty() && !call.prompt().yes() && call.io().terminals().interactive();
+        String question =
+                "Open %s to the internet in the firewall at %s?"
+                        .formatted(DeploymentPorts.text(added), provider);
+        return asks && call.prompt().ask(question) ? added : List.of();
+    }
+
+    private static Exclusive lock(Call call) {
+        return LockedRun.toPlan(
+                call, ClusterContext.lazy(call.invocation(), call.cluster()), call.spec().name());
+    }
+
+    /// Executes a confirmed removal, and closes the ports that were opened for the stack.
+    public static void remove(Call call, StackPlan plan) throws InterruptedException {
+        var applications = new ApplicationsWiring(call.invocation());
+        applications.deployer().deploy(plan);
+        applications.deploymentPorts().update(Set.of(), DeploymentPorts.Consent.NONE, lock(call));
     }
 
     /// Shows the progress of these services. Ctrl-C ends the wait, and the cluster continues.

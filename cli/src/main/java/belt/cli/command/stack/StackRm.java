@@ -8,7 +8,6 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
 import belt.operations.applications.stack.StackPlan;
@@ -46,7 +45,7 @@ final class StackRm implements Command {
                 .showing(call.out()::announce)
                 .run(() -> {
                     for (StackPlan plan : plans) {
-                        new ApplicationsWiring(call.invocation()).deployer().deploy(plan);
+                        DeployRun.remove(call, plan);
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }

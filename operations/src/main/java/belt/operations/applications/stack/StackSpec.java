@@ -160,6 +160,12 @@ public record StackSpec(
         return ports;
     }
 
+    /// The public ports of one service, including the proxy's if it has routes.
+    public static List<PublishedPort> publicPorts(ServiceSpec spec) {
+        return Stream.concat(PublishedPort.in(spec).stream(), StackRoutes.ports(spec).stream())
+                .toList();
+    }
+
     BeltException cannotRun(ObjectName object, String reason) {
         return new BeltException.InvalidInput(
                 FileProblem.CANNOT_RUN, source.place(object) + ": " + reason);

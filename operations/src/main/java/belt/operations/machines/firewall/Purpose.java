@@ -2,7 +2,7 @@ package belt.operations.machines.firewall;
 
 /// Why belt sets a rule by itself, beside those that every cluster has.
 public enum Purpose {
-    /// A service of the cluster's file publishes the port.
+    /// A service publishes the port.
     PUBLISHED,
 
     /// The cluster has several sites.
