@@ -68,7 +68,9 @@ class RegistryOutageIT {
                 END
                 """
                         .formatted(image));
-        Operator.Result result = sh.run("belt stack deploy -y --with-registry-auth app");
+        // Skips the image check of the CLI, so that the nodes meet the registry's refusal.
+        Operator.Result result =
+                sh.run("belt stack deploy -y --resolve-image never --with-registry-auth app");
         assertThat(result.code()).as("%s", result).isEqualTo(exitCode);
     }
 
