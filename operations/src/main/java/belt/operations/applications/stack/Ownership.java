@@ -8,9 +8,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     Ownership WHOLE = new Whole();
 
     /// The spec of a new service.
-    default ServiceSpec initial(ServiceSpec file) {
-        return file;
-    }
+    ServiceSpec initial(ServiceSpec file);
 
     /// The service as it should be, with the marks of the file only.
     ///
@@ -19,6 +17,11 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
 
     /// Everything, as with `docker stack deploy`, except autoscaled replicas. The counter that forces new tasks never decreases.
     record Whole() implements Ownership {
+        @Override
+        public ServiceSpec initial(ServiceSpec file) {
+            return file;
+        }
+
         @Override
         public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
             return file.keepingScaled(live.replicas())

@@ -22,6 +22,7 @@ import java.util.Set;
 record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
     List<StackStep> steps() {
         var steps = new ArrayList<>(StackBuilds.steps(wanted));
+        // Saved plans list standalone services by name, and others in the cluster's order.
         live.labelled(wanted::has).services().stream()
                 .filter(service -> !wanted.services().containsKey(service.name()))
                 .sorted(Comparator.comparing(service -> wanted.isPartial() ? service.name() : ""))

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param machines groups of machines, in the file's order
 /// @param services services, in the file's order
 /// @param compose paths of compose files that describe the application; each is laid over those before it
-/// @param project the directory of a Compose project, instead of `compose`
+/// @param project the directory of a Compose project, instead of stack files
 /// @param pool where the subnets of networks come from
 /// @param rules those of its machines whose number changes
 public record ClusterFile(
