@@ -9,6 +9,7 @@ import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.UpdateStatus;
 import belt.model.health.ServiceCause;
@@ -151,7 +152,9 @@ class ServiceVerdictTest {
                 TestNode worker = cluster.addWorker();
                 deploy(stack, "placement: {constraints: [node.role==worker]}");
                 cluster.awaitRunning(name, 1);
+                var id = new NodeId(worker.id());
                 worker.kill();
+                propose(new Action.SetNodeDown(id, true, "heartbeat failure"));
                 return "its node is down";
             }
             case UPDATE_PAUSED -> {
@@ -179,7 +182,10 @@ class ServiceVerdictTest {
     }
 
     private void store(ServiceSummary service, UpdateStatus status) {
-        var action = new Action.SetUpdateStatus(new ServiceId(service.id()), status);
+        propose(new Action.SetUpdateStatus(new ServiceId(service.id()), status));
+    }
+
+    private void propose(Action action) {
         cluster.leader().manager().raft().propose(List.of(action)).join();
     }
 

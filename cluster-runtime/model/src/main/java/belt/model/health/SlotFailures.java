@@ -37,7 +37,13 @@ public record SlotFailures(
     }
 
     SlotFailures then(SlotFailures next) {
-        Duration gap = Duration.between(lastAt, next.lastAt);
+        // The retained history can skip tasks. A task that ran was created when its predecessor
+        // failed,
+        // so its lifetime is the real gap.
+        Instant created = next.last.meta().createdAt();
+        boolean ran = next.last.state() != TaskState.REJECTED;
+        Duration gap =
+                Duration.between(ran && created.isAfter(lastAt) ? created : lastAt, next.lastAt);
         return new SlotFailures(
                 next.last,
                 count + 1,

@@ -94,7 +94,7 @@ class ServiceWatchTest {
     void aLoopEndsOnlyWhenTheNextFailureIsOverdue() {
         crash(3);
         task(1, "running", "running", "");
-        second = 7;
+        second = 5;
         look();
         assertThat(verdict.cause()).isEqualTo(ServiceCause.CRASH_LOOP);
         look();
