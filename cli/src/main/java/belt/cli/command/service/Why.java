@@ -100,7 +100,8 @@ final class Why implements Command {
         data.put("of", why.kind());
         data.put("name", why.name());
         data.put("state", why.state());
-        if (why.verdict() instanceof ServiceVerdict verdict) {
+        ServiceVerdict verdict = why.verdict();
+        if (verdict != null) {
             data.put("verdict", Words.lower(verdict.state()));
             data.put("cause", verdict.cause().id());
         }

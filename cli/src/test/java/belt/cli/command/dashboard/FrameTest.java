@@ -70,7 +70,8 @@ class FrameTest {
                         JsonObject.empty());
         var verdicts = new HashMap<String, ServiceVerdict>();
         for (Service service : services) {
-            if (service.trouble() instanceof Trouble trouble) {
+            Trouble trouble = service.trouble();
+            if (trouble != null) {
                 var finding = new ServiceVerdict.Finding(ServiceCause.CRASH_LOOP, trouble.error());
                 verdicts.put(service.name(), new ServiceVerdict(List.of(finding)));
             }

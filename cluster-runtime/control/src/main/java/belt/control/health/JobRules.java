@@ -10,7 +10,6 @@ import belt.model.backup.VolumeSnapshot;
 import belt.model.health.ProblemKind;
 import belt.model.health.ServiceCause;
 import belt.model.health.ServiceVerdict;
-import belt.model.health.SlotFailures;
 import belt.model.schedule.Schedule;
 import belt.store.View;
 import java.time.Duration;
@@ -95,17 +94,7 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                         .or(() ->
                                 Optional.ofNullable(status.failure())
                                         .map(BackupEvent.Failed::error)
-                                        .or(() ->
-                                                findFailure(verdict)
-                                                        .filter(each ->
-                                                                each.failures()
-                                                                                instanceof
-                                                                                SlotFailures slot
-                                                                        && slot.last()
-                                                                                .status()
-                                                                                .at()
-                                                                                .isAfter(lastGood))
-                                                        .map(ServiceVerdict.Finding::detail))
+                                        .or(() -> findErrorAfter(verdict, lastGood))
                                         .map(error ->
                                                 "the last backup of "
                                                         + volume
@@ -136,6 +125,12 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
     private static Optional<ServiceVerdict.Finding> findFailure(ServiceVerdict verdict) {
         return verdict.find(ServiceCause.JOB_FAILED::equals)
                 .or(() -> ServiceRules.findLastingLoop(verdict));
+    }
+
+    private static Optional<String> findErrorAfter(ServiceVerdict verdict, Instant time) {
+        return findFailure(verdict)
+                .filter(each -> each.hasFailures(slot -> slot.last().status().at().isAfter(time)))
+                .map(ServiceVerdict.Finding::detail);
     }
 
     private static Optional<String> findBlocked(ServiceVerdict verdict) {

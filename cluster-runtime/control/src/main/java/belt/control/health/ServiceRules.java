@@ -8,7 +8,6 @@ import belt.model.health.ProblemKind;
 import belt.model.health.ServiceCause;
 import belt.model.health.ServiceFacts;
 import belt.model.health.ServiceVerdict;
-import belt.model.health.SlotFailures;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.state.GroupStatus;
@@ -66,8 +65,7 @@ record ServiceRules(
     static Optional<ServiceVerdict.Finding> findLastingLoop(ServiceVerdict verdict) {
         return verdict.find(ServiceCause::isLoop)
                 .filter(loop ->
-                        loop.failures() instanceof SlotFailures slot
-                                && slot.span().compareTo(Condition.NORMAL) >= 0);
+                        loop.hasFailures(slot -> slot.span().compareTo(Condition.NORMAL) >= 0));
     }
 
     /// @param proxyOutage the result of {@link #findProxyOutage}

@@ -19,6 +19,10 @@ public record ServiceVerdict(List<Finding> findings) {
             this(cause, detail, null);
         }
 
+        public boolean hasFailures(Predicate<SlotFailures> matching) {
+            return failures != null && matching.test(failures);
+        }
+
         /// @param subject how to refer to the service, such as `it` or `service web`
         public String text(String subject) {
             String phrase = cause.phrase(subject);

@@ -20,7 +20,6 @@ import belt.model.group.GroupLabels;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import belt.model.health.ServiceVerdict;
-import belt.model.health.SlotFailures;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.NodeIndex;
@@ -100,7 +99,8 @@ public final class Explainer {
     }
 
     private Explanation withProblems(Explanation why) {
-        boolean failing = why.verdict() instanceof ServiceVerdict verdict && verdict.isFailing();
+        ServiceVerdict verdict = why.verdict();
+        boolean failing = verdict != null && verdict.isFailing();
         Stream<String> problems =
                 client.health().problems().stream()
                         .filter(each -> each.owner().equals(why.name()))
@@ -373,8 +373,8 @@ public final class Explainer {
         List<TaskSummary> ended =
                 verdict.findings().stream()
                                 .anyMatch(finding ->
-                                        finding.failures() instanceof SlotFailures slot
-                                                && slot.last().state() == TaskState.COMPLETE)
+                                        finding.hasFailures(
+                                                slot -> slot.last().state() == TaskState.COMPLETE))
                         ? tasks.stream().filter(task -> task.state() == TaskState.COMPLETE).toList()
                         : List.of();
         if (!ended.isEmpty()) {
