@@ -256,7 +256,7 @@ public final class Belt {
             }
             call.out().endResults();
         }
-        PlanInputs.planned(call.out().plannedChanges());
+        PlanInputs.planned(call.out());
         boolean pending = call.out().endPlan() && call.planning();
         if (interrupts.exitCode() != 0) {
             return interrupted();

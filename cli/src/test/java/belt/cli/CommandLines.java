@@ -266,4 +266,13 @@ final class CommandLines {
                     .toList();
 
     private CommandLines() {}
+
+    /// The lines whose plan can be saved.
+    static List<String> savable() {
+        return ROWS.stream()
+                .filter(row -> row.kind() != Kind.READS && row.planExit() == 0)
+                .map(Row::line)
+                .sorted()
+                .toList();
+    }
 }

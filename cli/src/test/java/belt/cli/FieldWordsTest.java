@@ -16,10 +16,6 @@ import org.junit.jupiter.api.Test;
 class FieldWordsTest {
     private static final Path ROOT = Path.of("..");
 
-    /// Lines of saved plans of the released version, which must read the same to be applied.
-    private static final List<String> RELEASED =
-            List.of("update beltd; tasks go on", "sends its figures to");
-
     private static final Map<Pattern, String> BETTER =
             Map.of(
                     Pattern.compile("(?i)\\blong changes?\\b"), "operation",
@@ -43,11 +39,7 @@ class FieldWordsTest {
         assertThat(sources).hasSizeGreaterThan(300);
         var found = new ArrayList<String>();
         for (Path source : sources) {
-            String text =
-                    RELEASED.stream()
-                            .reduce(
-                                    Files.readString(source),
-                                    (rest, line) -> rest.replace(line, ""));
+            String text = Files.readString(source);
             BETTER.forEach((word, better) ->
                     word.matcher(text)
                             .results()

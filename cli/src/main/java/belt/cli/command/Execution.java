@@ -1,8 +1,9 @@
 package belt.cli.command;
 
-import belt.cli.term.VisibleText;
 import belt.core.Deadline;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlanContent;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +40,7 @@ public final class Execution {
     private final List<Step> inPlan = new ArrayList<>();
     private final List<Object> inputs = new ArrayList<>();
     private final List<PlannedChange> consequences = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Phrase> terms = new ArrayList<>();
 
     /// In the order in which they were given; one that does not hold ends the command.
     private final List<Deadline.Condition> beforeWork = new ArrayList<>();
@@ -87,8 +88,8 @@ public final class Execution {
     }
 
     /// A line at the end of the plan, such as its cost.
-    public Execution remarking(String text) {
-        remarks.add(text);
+    public Execution remarking(Phrase term) {
+        terms.add(term);
         return this;
     }
 
@@ -109,16 +110,9 @@ public final class Execution {
         return List.copyOf(inputs);
     }
 
-    /// The plan as `--plan` prints it.
-    public List<String> lines() throws InterruptedException {
-        return Stream.of(
-                        PlannedChange.lines(planning.changes()),
-                        PlannedChange.lines(consequences),
-                        remarks)
-                .flatMap(List::stream)
-                .map(VisibleText::of)
-                .flatMap(String::lines)
-                .toList();
+    public PlanContent content() throws InterruptedException {
+        return new PlanContent(
+                Stream.concat(planning.changes().stream(), consequences.stream()).toList(), terms);
     }
 
     /// What only a plan says, below its changes.
@@ -194,7 +188,7 @@ public final class Execution {
             for (Step step : inPlan) {
                 step.run();
             }
-            remarks.forEach(call.out()::remark);
+            terms.forEach(call.out()::term);
             return Exit.DONE;
         }
         if (PlanReview.CURRENT.isBound() && !PlanReview.CURRENT.get().approves(this)) {

@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import belt.cli.output.Out;
 import belt.cli.term.Io;
 import belt.client.JsonObject;
 import belt.core.BeltException;
@@ -8,7 +9,7 @@ import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.core.json.Json;
 import belt.operations.workspace.invocation.RequestProblem;
-import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.plan.PlanContent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +43,12 @@ public final class PlanInputs {
     private static final int ITERATIONS = 100_000;
 
     private final List<String> digests = new ArrayList<>();
-    private final List<PlannedChange> changes = new ArrayList<>();
+
     private final Map<Path, String> fileDigests = new HashMap<>();
     private final Set<Path> sources = new LinkedHashSet<>();
     private final Path planFile;
     private final boolean saved;
+    private PlanContent content = PlanContent.EMPTY;
 
     /// @param planFile is no input, even if a word of the command names it
     /// @param saved whether the plan is being saved or applied, as opposed to only printed
@@ -139,14 +141,21 @@ public final class PlanInputs {
     }
 
     /// Hands a command's changes to the plan that is being saved or applied, if there is one.
-    public static void planned(List<PlannedChange> changes) {
+    public static void planned(Out out) {
         if (CURRENT.isBound()) {
-            CURRENT.get().changes.addAll(changes);
+            CURRENT.get().content = out.planContent();
         }
     }
 
-    public List<PlannedChange> changes() {
-        return List.copyOf(changes);
+    public PlanContent content() {
+        return content;
+    }
+
+    /// Adds the inputs of the steps, which plans of format 1 do not cover.
+    public void addSteps(PlanContent plan) {
+        plan.steps().stream()
+                .flatMap(step -> step.inputs().stream())
+                .forEach(input -> digests.add(digest(input.reveal())));
     }
 
     private void addFile(String name, Path file) {

@@ -8,6 +8,8 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.json.Json;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlanContent;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A command's output: results to stdout in the requested format, messages to stderr.
 public final class Out implements Reporter {
@@ -27,11 +30,12 @@ public final class Out implements Reporter {
     private final Io io;
     private final Style style;
     private final List<PlannedChange> plan = new ArrayList<>();
+    private final List<PlannedChange> listed = new ArrayList<>();
+    private final List<Phrase> terms = new ArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final List<Result> results = new ArrayList<>();
     private boolean listsResults;
     private boolean planned;
-    private boolean pending;
 
     public Out(Io io, Style style) {
         this.io = io;
@@ -143,14 +147,20 @@ public final class Out implements Reporter {
     /// Prints a change of a plan. In a format for programs the changes are one list, which {@link #endPlan} prints.
     public void plan(PlannedChange change) {
         planned = true;
-        pending |= change.changes();
+
         plan.add(change);
         if (!structured()) {
             change.lines().forEach(text -> line(VisibleText.of(text)));
         }
     }
 
-    /// Prints a remark on a whole plan, such as its cost. Programs get it as a message.
+    /// Prints a condition of a whole plan, such as its cost. Saved plans compare it.
+    public void term(Phrase term) {
+        terms.add(term);
+        remark(term.text());
+    }
+
+    /// Prints a remark on a whole plan, which saved plans ignore. Programs get it as a message.
     public void remark(String text) {
         planned = true;
         if (structured()) {
@@ -160,9 +170,8 @@ public final class Out implements Reporter {
         }
     }
 
-    /// The changes that {@link #plan} was given.
-    public List<PlannedChange> plannedChanges() {
-        return List.copyOf(plan);
+    public PlanContent planContent() {
+        return new PlanContent(Stream.concat(plan.stream(), listed.stream()).toList(), terms);
     }
 
     private static View<PlannedChange> planView() {
@@ -190,9 +199,9 @@ public final class Out implements Reporter {
         change.lines().forEach(this::say);
     }
 
-    /// Records for `--exit-code` whether there is something to do, where a plan is shown by {@link #list}.
-    public void pending(boolean any) {
-        pending |= any;
+    /// Records the changes of a plan that is printed in another form, such as a table.
+    public void pending(List<PlannedChange> changes) {
+        listed.addAll(changes);
     }
 
     /// The same, but programs get the changes as they get a plan's.
@@ -211,7 +220,8 @@ public final class Out implements Reporter {
         if (planned && structured()) {
             list(planView(), plan);
         }
-        return pending;
+        return (planned || !listed.isEmpty())
+                && planContent().changes().stream().anyMatch(PlannedChange::changes);
     }
 
     /// Says something on stderr; silent with `-q`.

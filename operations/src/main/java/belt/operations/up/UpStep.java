@@ -152,7 +152,7 @@ public sealed interface UpStep extends Step<UpTarget> {
             return PlannedChange.update(
                     "node",
                     String.join(", ", names),
-                    Phrase.of("node.update", "update beltd; tasks go on"));
+                    Phrase.of("node.update", "update beltd; tasks keep running"));
         }
 
         @Override

@@ -234,8 +234,8 @@ class UpPlannerTest {
                         currentState.services());
         assertThat(lines(plan(file, older)))
                 .containsExactly(
-                        "~ node     m1  update beltd; tasks go on",
-                        "~ node     w2  update beltd; tasks go on");
+                        "~ node     m1  update beltd; tasks keep running",
+                        "~ node     w2  update beltd; tasks keep running");
     }
 
     @Test

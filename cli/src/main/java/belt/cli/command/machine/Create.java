@@ -267,7 +267,7 @@ final class Create implements Command {
                 .sorted()
                 .forEach(name -> call.out().plan(PlannedChange.keep("machine", name, "is there")));
         plan.notes().forEach(call.out()::say);
-        call.out().remark(Cost.of(plan).line());
+        call.out().term(Cost.of(plan).planned());
     }
 
     private List<String> make(

@@ -10,6 +10,7 @@ import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.machines.MachinesWiring;
@@ -23,6 +24,8 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
@@ -127,7 +130,7 @@ final class Firewall implements Command {
             List<Part> parts = plan(context, targets, nodes);
             call.out().list(view(parts.size() > 1), parts.stream().flatMap(Part::rows).toList());
             if (!apply || !call.access().writes()) {
-                call.out().pending(!changes(parts).isEmpty());
+                call.out().pending(changes(parts).stream().map(Row::planned).toList());
                 return Exit.DONE;
             }
             for (Part part : parts) {
@@ -206,6 +209,18 @@ final class Firewall implements Command {
     }
 
     private record Row(String provider, FirewallChange change) {
+        PlannedChange planned() {
+            return PlannedChange.update(
+                            "firewall",
+                            "",
+                            Phrase.list(
+                                    Words.lower(change.kind()),
+                                    change.port(),
+                                    change.to(),
+                                    change.from()))
+                    .binding(provider, change.operators());
+        }
+
         boolean removes() {
             return change.kind() == FirewallPlan.Kind.REMOVE;
         }

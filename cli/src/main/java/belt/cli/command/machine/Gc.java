@@ -74,7 +74,7 @@ final class Gc implements Command {
         List<Orphan> orphans = orphans(call, clusterContext, name);
         if (!call.access().writes() || orphans.isEmpty()) {
             call.out().list(Orphan.view(), orphans);
-            call.out().pending(!orphans.isEmpty());
+            call.out().pending(orphans.stream().map(Orphan::planned).toList());
             return Exit.DONE;
         }
         orphans.forEach(orphan ->

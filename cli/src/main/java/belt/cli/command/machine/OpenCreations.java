@@ -13,6 +13,8 @@ import belt.operations.machines.creation.Item;
 import belt.operations.machines.creation.Stage;
 import belt.operations.membership.join.MachinesInProgress;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.Journal;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -145,6 +147,14 @@ record OpenCreations(List<Creation> creations, List<Journal.Broken> broken, Path
                         rows);
     }
 
+    static PlannedChange planned(Creation creation) {
+        return PlannedChange.update("operation", creation.operation(), state(creation))
+                .binding(
+                        creation.items().stream()
+                                .map(item -> List.of(item.name(), item.stage(), item.id()))
+                                .toList());
+    }
+
     private static Row row(Creation creation) {
         List<String> names = creation.request().names();
         return new Row(
@@ -153,12 +163,12 @@ record OpenCreations(List<Creation> creations, List<Journal.Broken> broken, Path
                 names.size() < 4
                         ? String.join(",", names)
                         : names.getFirst() + "…" + names.getLast(),
-                state(creation, names.size()),
+                state(creation).text(),
                 Tint.NOTICE);
     }
 
     /// `10 wanted: 7 ready, 2 tuned, 1 failed (not boot-done: node3: …)`.
-    private static String state(Creation creation, int wanted) {
+    private static Phrase state(Creation creation) {
         var counts = new TreeMap<Stage, Integer>(Comparator.reverseOrder());
         var failed = new ArrayList<Item>();
         for (Item item : creation.items()) {
@@ -168,24 +178,33 @@ record OpenCreations(List<Creation> creations, List<Journal.Broken> broken, Path
                 failed.add(item);
             }
         }
-        var parts = new ArrayList<String>();
-        counts.forEach((stage, count) -> parts.add(count + " " + words(stage)));
+        var parts = new ArrayList<Phrase>();
+        counts.forEach((stage, count) ->
+                parts.add(Phrase.of("creation.stage", "{0} {1}", count, words(stage))));
         if (!failed.isEmpty()) {
             Item first = failed.getFirst();
-            parts.add(failed.size() + " failed (" + MachinesInProgress.words(first) + ")");
+            parts.add(
+                    Phrase.of(
+                            "creation.failed",
+                            "{0} failed ({1})",
+                            failed.size(),
+                            Phrase.note(MachinesInProgress.words(first))));
         }
-        return wanted
-                + " wanted: "
-                + (parts.isEmpty() ? "not planned yet" : String.join(", ", parts));
+        return Phrase.of(
+                "creation.state",
+                "{0} wanted: {1}",
+                creation.request().names().size(),
+                parts.isEmpty() ? Phrase.of("creation.unplanned", "not planned yet") : parts);
     }
 
-    private static String words(Stage stage) {
+    private static Phrase words(Stage stage) {
         return switch (stage) {
-            case PLANNED -> "not made";
-            case REQUESTED -> "in doubt";
-            case ALLOCATED -> "not active yet";
-            case ADDRESSED -> "active";
-            case SSH_READY, BOOT_DONE, TUNED, ENGINE_READY, JOINED, READY -> stage.word();
+            case PLANNED -> Phrase.of("stage.planned", "not made");
+            case REQUESTED -> Phrase.of("stage.requested", "in doubt");
+            case ALLOCATED -> Phrase.of("stage.allocated", "not active yet");
+            case ADDRESSED -> Phrase.of("stage.addressed", "active");
+            case SSH_READY, BOOT_DONE, TUNED, ENGINE_READY, JOINED, READY ->
+                    Phrase.value(stage.word());
         };
     }
 

@@ -2,6 +2,8 @@ package belt.cli.command.machine;
 
 import belt.cli.output.View;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.ProviderType;
@@ -40,6 +42,13 @@ record Orphan(
                 known,
                 type.can(Capability.PRICES),
                 price == null ? null : type.billing().cost(price, machine.createdAt(), now));
+    }
+
+    PlannedChange planned() {
+        return PlannedChange.remove(
+                "machine",
+                machine.name(),
+                Phrase.list(machine.cluster(), machine.provider(), machine.id()));
     }
 
     static View<Orphan> view() {

@@ -77,10 +77,15 @@ final class Resume implements Command {
             OpenCreations open = OpenCreations.of(clusterContext);
             if (call.arguments().isEmpty()) {
                 open.show(call);
-                call.out().pending(!open.creations().isEmpty());
+
             } else {
                 OpenCreations.showMachines(call, open.choose(call.arguments()));
             }
+            call.out()
+                    .pending(
+                            open.choose(call.arguments()).stream()
+                                    .map(OpenCreations::planned)
+                                    .toList());
             return Exit.DONE;
         }
         String word = undo ? "rollback" : "resume";

@@ -65,15 +65,16 @@ final class MonitorPush implements Command {
 
     static PlannedChange planned(Call call, Action action, String url) {
         return PlannedChange.of(
-                action,
-                "cluster",
-                call.cluster().name(),
-                url.isEmpty()
-                        ? Phrase.of("metrics.stop", "sends its figures to nobody")
-                        : Phrase.of(
-                                "metrics.push",
-                                "sends its figures to {0}",
-                                SecretWords.redacted(url)));
+                        action,
+                        "cluster",
+                        call.cluster().name(),
+                        url.isEmpty()
+                                ? Phrase.of("metrics.stop", "stop sending metrics")
+                                : Phrase.of(
+                                        "metrics.push",
+                                        "send metrics to {0}",
+                                        SecretWords.redacted(url)))
+                .binding(url);
     }
 
     private static String checked(String url) {

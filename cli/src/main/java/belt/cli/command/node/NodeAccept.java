@@ -20,6 +20,7 @@ import belt.operations.membership.join.JoinProblem;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -87,7 +88,7 @@ final class NodeAccept implements Command {
         }
         requireKnown(candidates);
         List<String> names = candidates.stream().map(each -> each.node().name()).toList();
-        return Execution.of(call, names, name -> PlannedChange.create("manager", name, ""))
+        return Execution.of(call, candidates, NodeAccept::planned)
                 .asking(
                         "Accept "
                                 + String.join(", ", names)
@@ -139,18 +140,32 @@ final class NodeAccept implements Command {
         return found;
     }
 
+    private static PlannedChange planned(Candidate candidate) {
+        var node = candidate.node();
+        return PlannedChange.create(
+                        "manager",
+                        node.name(),
+                        Phrase.of(
+                                "manager.accept",
+                                "{0}, from {1}, key {2}",
+                                node.address(),
+                                node.from(),
+                                shortKey(candidate)))
+                .binding(node.key());
+    }
+
+    private static String shortKey(Candidate candidate) {
+        String key = candidate.node().key();
+        return key.substring(0, Math.min(16, key.length()));
+    }
+
     private static View<Candidate> view() {
         return View.<Candidate>of("node", each -> each.node().name())
                 .column("NAME", each -> each.node().name())
                 .column("ADDRESS", each -> each.node().address())
                 .column("CAME FROM", each -> each.node().from())
                 .column("MACHINE OF THE CLUSTER", Candidate::verdict)
-                .column(
-                        "KEY",
-                        each ->
-                                each.node()
-                                        .key()
-                                        .substring(0, Math.min(16, each.node().key().length())))
+                .column("KEY", NodeAccept::shortKey)
                 .wide("ID", each -> each.node().id())
                 .wide("SINCE", each -> each.node().since());
     }

@@ -13,6 +13,7 @@ import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class Apply implements Command {
                 execution -> {
                     if (!first.getAndSet(false)) {
                         if (execution.changes()) {
-                            throw check.exceeded(execution.lines());
+                            throw check.exceeded(execution.content());
                         }
                         return true;
                     }
@@ -84,7 +85,10 @@ final class Apply implements Command {
                     }
                     execution.inputs().forEach(PlanInputs::add);
                     inputs.addNamedFiles(check.saved().words(), call.io());
-                    check.require(execution.lines(), inputs);
+                    check.require(
+                            execution.content(),
+                            PlannedChange.lines(execution.content().changes()),
+                            inputs);
                     requireUnchanged(check, inputs, execution);
                     return true;
                 };
@@ -105,7 +109,7 @@ final class Apply implements Command {
             nothingToDo(call);
             return Exit.DONE;
         }
-        check.require(now.lines(), inputs);
+        check.require(now.content(), now.lines(), inputs);
         PlanReview review =
                 execution -> {
                     requireUnchanged(check, inputs, execution);

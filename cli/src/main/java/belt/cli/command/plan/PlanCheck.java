@@ -1,17 +1,17 @@
 package belt.cli.command.plan;
 
 import belt.cli.command.PlanInputs;
+import belt.cli.term.VisibleText;
 import belt.core.BeltException;
 import belt.core.ShellWords;
-import belt.operations.access.api.ServiceValues;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.plan.PlanContent;
+import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,16 +34,32 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                     "secret create",
                     "config create");
 
-    /// New images, environment values and replica counts, which all releases print alike except for the field's name.
-    private static final Pattern NEW_VALUE =
-            Pattern.compile(
-                    "  \\+ (?:image|environment|deploy\\.replicas"
-                            + "|TaskTemplate\\.ContainerSpec\\.(?:Image|Env)"
-                            + "|Mode\\.(?:Replicated\\.)?Replicas): (.*)");
+    /// @param lines the plan as it is printed now
+    /// @throws BeltException.Conflict if the steps or the inputs differ
+    void require(PlanContent now, List<String> lines, PlanInputs inputs) {
+        if (saved.format() == 1) {
+            requireFormat1(now, lines, inputs);
+            return;
+        }
+        List<SavedStep> steps = SavedStep.of(now);
+        if (!data(steps).equals(data(saved.steps()))) {
+            String difference =
+                    difference(
+                            linesOnlyIn(saved.steps(), steps), linesOnlyIn(steps, saved.steps()));
+            throw outdated(
+                    difference.isEmpty()
+                            ? "the order or the details of the steps have changed"
+                            : difference);
+        }
+        inputs.addSteps(now);
+        if (!inputs.match(saved.inputs())) {
+            throw changedInputs();
+        }
+    }
 
-    /// @throws BeltException.Conflict if the lines or the inputs differ
-    void require(List<String> lines, PlanInputs inputs) {
-        if (!hasSameLines(lines)) {
+    private void requireFormat1(PlanContent now, List<String> lines, PlanInputs inputs) {
+        // The lines may be in any output format that the command's own options select.
+        if (!lines.equals(saved.lines()) && !new Format1Lines(saved).describe(now)) {
             throw outdated(difference(saved.lines(), lines));
         }
         if (saved.inputs().isEmpty()) {
@@ -71,29 +87,15 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                         + " was saved by another version of belt: its steps and the modification times of its YAML files are compared, but not variables or secrets");
     }
 
-    private boolean hasSameLines(List<String> now) {
-        if (saved.revision() == SavedPlan.REVISION) {
-            return now.equals(saved.lines());
-        }
-        return headings(now).equals(headings(saved.lines()))
-                && newValues(now).equals(newValues(saved.lines()));
+    private static List<Object> data(List<SavedStep> steps) {
+        return steps.stream().map(SavedStep::data).toList();
     }
 
-    private static List<String> newValues(List<String> lines) {
-        return lines.stream()
-                .map(NEW_VALUE::matcher)
-                .filter(Matcher::matches)
-                .map(value -> ServiceValues.assignment(value.group(1)))
-                .sorted()
-                .toList();
-    }
-
-    /// The lines of steps, without their field lines and alignment. Lines about things that are kept are no steps, and their reasons are
-    /// worded differently in each release.
-    private static List<String> headings(List<String> lines) {
-        return lines.stream()
-                .filter(line -> !line.startsWith("  ") && !line.startsWith("= "))
-                .map(line -> line.strip().replaceAll(" +", " "))
+    private static List<String> linesOnlyIn(List<SavedStep> steps, List<SavedStep> others) {
+        Set<Object> known = Set.copyOf(data(others));
+        return steps.stream()
+                .filter(step -> !known.contains(step.data()))
+                .flatMap(step -> step.lines().stream())
                 .toList();
     }
 
@@ -105,19 +107,20 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
         return Stream.concat(
                         more.stream().limit(SHOWN).map(line -> "now:  " + line),
                         fewer.stream().limit(SHOWN).map(line -> "then: " + line))
+                .map(VisibleText::of)
                 .collect(Collectors.joining("\n"));
     }
 
     BeltException changedInputs() {
         return outdated(
-                "the steps are the same, but a file, variable or image that the plan uses has changed");
+                "the steps are the same, but a file, variable, image or object that the plan uses has changed");
     }
 
     /// For changes that the command could plan only after it had executed the saved steps.
-    BeltException exceeded(List<String> lines) {
+    BeltException exceeded(PlanContent further) {
         return outdated(
                 "the saved steps were applied; these additional steps were not executed:\n"
-                        + difference(List.of(), lines));
+                        + difference(List.of(), PlannedChange.lines(further.steps())));
     }
 
     private BeltException outdated(String detail) {

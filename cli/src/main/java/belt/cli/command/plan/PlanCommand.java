@@ -81,7 +81,15 @@ final class PlanCommand implements Command {
             return result.exit();
         }
         if (kept) {
-            new SavedPlan(cluster, command, result.lines(), inputs.seal(), SavedPlan.REVISION)
+            inputs.addSteps(result.content());
+            new SavedPlan(
+                            SavedPlan.FORMAT,
+                            cluster,
+                            command,
+                            result.lines(),
+                            SavedStep.of(result.content()),
+                            inputs.seal(),
+                            SavedPlan.REVISION)
                     .write(file);
             call.out().next("belt apply " + call.find(save).orElseThrow());
         }

@@ -7,7 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
 import belt.cli.output.Out;
 import belt.cli.term.Io;
-import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.plan.PlanContent;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,15 +22,15 @@ record Planner(CommandRunner runner) {
     ///
     /// @param exit its exit code: {@link Exit#CHANGES} if it would change something
     /// @param lines all that it prints
-    record Result(int exit, List<PlannedChange> changes, List<String> lines) {
+    record Result(int exit, PlanContent content, List<String> lines) {
         /// Prints it as the command did, or its changes for a program.
         void print(Out out) {
             if (out.structured()) {
                 out.expectResults();
-                changes.forEach(out::plan);
+                content.changes().forEach(out::plan);
             } else {
                 lines.forEach(out::remark);
-                out.pending(exit == Exit.CHANGES);
+                out.pending(content.changes());
             }
         }
 
@@ -53,7 +53,7 @@ record Planner(CommandRunner runner) {
             inputs.addNamedFiles(words, io);
         }
         return new Result(
-                exit, inputs.changes(), text.toString(StandardCharsets.UTF_8).lines().toList());
+                exit, inputs.content(), text.toString(StandardCharsets.UTF_8).lines().toList());
     }
 
     /// The cluster stays the one that the plan was made for.

@@ -13,18 +13,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /// A command with what it would change, in a file.
 ///
 /// @param cluster the cluster's name; empty if none was in use, or the command names its own
 /// @param words those behind `belt`
 /// @param lines the plan, as printed
+/// @param steps the plan as data; empty in format 1
 /// @param inputs the seal of its {@link PlanInputs}; empty in the plan of an older belt
-/// @param revision of the wording of field lines and the encoding of specs; 0 in the plan of an older belt
+/// @param revision of the names of fields and the encoding of specs; 0 in the plan of an older belt
 record SavedPlan(
-        String cluster, List<String> words, List<String> lines, String inputs, long revision) {
+        long format,
+        String cluster,
+        List<String> words,
+        List<String> lines,
+        List<SavedStep> steps,
+        String inputs,
+        long revision) {
     static final long REVISION = 1;
-    private static final int FORMAT = 1;
+    static final long FORMAT = 2;
 
     /// The command as typed.
     String command() {
@@ -32,15 +42,21 @@ record SavedPlan(
     }
 
     SavedPlan withoutCluster() {
-        return new SavedPlan("", words, lines, inputs, revision);
+        return new SavedPlan(format, "", words, lines, steps, inputs, revision);
     }
 
     void write(Path file) {
         var members = new LinkedHashMap<String, Object>();
-        members.put("format", FORMAT);
+        members.put("format", format);
         members.put("cluster", cluster);
         members.put("words", words);
         members.put("plan", lines);
+        members.put(
+                "steps",
+                steps.stream()
+                        .map(step ->
+                                new TreeMap<>(Map.of("data", step.data(), "lines", step.lines())))
+                        .toList());
         members.put("inputs", inputs);
         members.put("revision", revision);
         try {
@@ -66,16 +82,24 @@ record SavedPlan(
                     .withRemedy("belt plan --save " + file + " COMMAND");
         }
         List<String> words = members.texts("words");
-        if (members.number("format") != FORMAT || words.isEmpty()) {
+        long format = members.number("format");
+        if (format < 1 || format > FORMAT || words.isEmpty()) {
             throw new BeltException.InvalidInput(
                             PlanProblem.UNREADABLE,
                             file + " is not a saved plan that this version can read")
                     .withRemedy("belt plan --save " + file + " COMMAND");
         }
         return new SavedPlan(
+                format,
                 members.text("cluster"),
                 words,
                 members.texts("plan"),
+                members.objects("steps").stream()
+                        .map(step ->
+                                new SavedStep(
+                                        Objects.requireNonNullElse(step.find("data"), ""),
+                                        step.texts("lines")))
+                        .toList(),
                 members.text("inputs"),
                 members.number("revision"));
     }

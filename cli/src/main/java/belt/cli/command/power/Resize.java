@@ -57,7 +57,7 @@ final class Resize implements Command {
                 .showing(call.out()::applied)
                 .unlessUnchanged(call.out()::nothingToDo)
                 .noting(() -> confirmedOrder(call, clusterContext, plan))
-                .noting(() -> call.out().remark(plan.cost()))
+                .noting(() -> call.out().term(plan.cost()))
                 .run(() -> {
                     new MachinesWiring(call.invocation())
                             .hostSetup()
@@ -84,7 +84,7 @@ final class Resize implements Command {
                         + clusterContext.cluster().name()
                         + (plan.down() == 0 ? "" : ", temporarily stopping " + plan.down())
                         + "? ("
-                        + plan.cost()
+                        + plan.cost().text()
                         + ")";
         boolean free = plan.more().filter(more -> more.perHour().signum() <= 0).isPresent();
         if (!free) {

@@ -187,13 +187,19 @@ record SelfTestRun(Call call, ProviderType type, ProviderContext context, Option
                         spec.size(),
                         type.name());
         String what = machines.text();
-        String terms =
-                cost.line()
-                        + (packages.isEmpty()
-                                ? ""
-                                : "; installs on this host: " + String.join(", ", packages));
+        Phrase conditions =
+                Phrase.join(
+                        "; ",
+                        List.of(
+                                cost.planned(),
+                                Phrase.of(
+                                                "self-test.packages",
+                                                "installs on this host: {0}",
+                                                packages)
+                                        .when(!packages.isEmpty())));
+        String terms = conditions.text();
         return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", machines))
-                .remarking(terms)
+                .remarking(conditions)
                 .checking(() -> {
                     call.out().say(what + ", " + terms);
                     String question =

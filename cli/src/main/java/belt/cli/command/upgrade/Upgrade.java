@@ -263,9 +263,9 @@ final class Upgrade implements Command {
         if (resize == null) {
             call.prompt().confirm(question);
         } else if (resize.more().filter(more -> more.perHour().signum() <= 0).isPresent()) {
-            call.prompt().confirm(question + " (" + resize.cost() + ")");
+            call.prompt().confirm(question + " (" + resize.cost().text() + ")");
         } else {
-            call.prompt().confirm(question + " (" + resize.cost() + ")", Risk.COST);
+            call.prompt().confirm(question + " (" + resize.cost().text() + ")", Risk.COST);
         }
     }
 

@@ -5,9 +5,11 @@ import belt.operations.machines.creation.CreationProblem;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.plan.Phrase;
 import belt.provider.CreatePlan;
 import belt.provider.Price;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +36,21 @@ public record Cost(@Nullable Price price) {
         return price != null && price.equals(Price.ZERO);
     }
 
-    /// One line for the plan.
     public String line() {
-        return price == null
-                ? "cost: the provider does not tell"
-                : isNothing() ? "no cost" : "cost: " + price;
+        return planned().text();
+    }
+
+    public Phrase planned() {
+        if (price == null) {
+            return Phrase.of("cost.unknown", "cost: the provider does not tell");
+        }
+        return isNothing()
+                ? Phrase.of("cost.none", "no cost")
+                : Phrase.of(
+                        "cost",
+                        "cost: ${0} an hour, ${1} a month",
+                        price.perHour().setScale(4, RoundingMode.HALF_UP),
+                        price.perMonth().setScale(2, RoundingMode.HALF_UP));
     }
 
     /// Makes sure that the operator agrees to the cost: by a sufficient budget, else by a question. Machines without a

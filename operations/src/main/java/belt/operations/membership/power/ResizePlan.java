@@ -1,6 +1,7 @@
 package belt.operations.membership.power;
 
 import belt.core.BeltException;
+import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.plan.Phrase;
@@ -208,13 +209,19 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
     }
 
     /// One line about the cost.
-    public String cost() {
+    public Phrase cost() {
         Optional<Price> more = more();
         if (more.isEmpty()) {
-            return "cost: the provider does not tell";
+            return new Cost(null).planned();
         }
         int sign = more.get().perHour().signum();
         Price amount = new Price(more.get().perHour().abs(), more.get().perMonth().abs());
-        return sign == 0 ? "no change of cost" : "cost: " + amount + (sign > 0 ? " more" : " less");
+        if (sign == 0) {
+            return Phrase.of("cost.same", "no change of cost");
+        }
+        Phrase cost = new Cost(amount).planned();
+        return sign > 0
+                ? Phrase.of("cost.more", "{0} more", cost)
+                : Phrase.of("cost.less", "{0} less", cost);
     }
 }

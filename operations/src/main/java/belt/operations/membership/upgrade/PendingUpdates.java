@@ -49,9 +49,19 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
     private static Phrase describe(Plan plan) {
         for (Step step : plan.steps()) {
             if (step instanceof Step.InstallBundle(var bundle, _, String base)) {
+                // The checksum is not printed, but ties a saved plan to this build.
                 return base.isEmpty() || base.equals(bundle.version())
-                        ? Phrase.of("upgrade.build", "another build of beltd {0}", bundle.version())
-                        : Phrase.of("upgrade.beltd", "beltd {0} → {1}", base, bundle.version());
+                        ? Phrase.of(
+                                "upgrade.build",
+                                "another build of beltd {0}",
+                                bundle.version(),
+                                bundle.sha256())
+                        : Phrase.of(
+                                "upgrade.beltd",
+                                "beltd {0} → {1}",
+                                base,
+                                bundle.version(),
+                                bundle.sha256());
             }
         }
         return UNKNOWN;

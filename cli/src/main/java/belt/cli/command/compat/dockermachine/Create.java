@@ -183,7 +183,7 @@ final class Create implements Command {
                                 order.name(),
                                 Phrase.join(" ", List.of(order.type().name(), order.size()))));
         plan.notes().forEach(call.out()::say);
-        call.out().remark(Cost.of(plan).line());
+        call.out().term(Cost.of(plan).planned());
     }
 
     /// Runs all checks that are possible before anything is created.

@@ -48,7 +48,8 @@ final class ImportSwarm implements Command {
             new WorkspaceWiring(ClusterContext.of(call.invocation(), ImportTarget.of(call)))
                     .swarmImport(planned)
                     .take(engines, call.get(user));
-            return ImportTable.print(call, planned);
+            return ImportTable.print(
+                    call, planned, engines.stream().map(each -> each.host()).toList());
         }
         return Execution.of(
                         call,

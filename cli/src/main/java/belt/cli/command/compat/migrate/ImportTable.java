@@ -8,14 +8,17 @@ import belt.operations.workspace.migration.ImportProblem;
 import belt.operations.workspace.migration.ImportReport;
 import belt.operations.workspace.migration.ImportReport.Fate;
 import belt.operations.workspace.migration.ImportReport.Line;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// Prints what became of each thing that was to be imported.
 final class ImportTable {
     private ImportTable() {}
 
+    /// @param sources what a saved plan is bound to, besides the names
     /// @return the exit code
     /// @throws BeltException.OperationFailed if something could not be taken over
-    static int print(Call call, ImportReport report) {
+    static int print(Call call, ImportReport report, Object... sources) {
         call.out()
                 .list(
                         View.<Line>of("imported", Line::name)
@@ -25,6 +28,17 @@ final class ImportTable {
                                 .column("NOTE", Line::note)
                                 .unsorted(),
                         report.lines());
+        call.out()
+                .pending(
+                        report.lines().stream()
+                                .filter(line -> line.fate() == Fate.TAKEN)
+                                .map(line ->
+                                        PlannedChange.create(
+                                                        line.what(),
+                                                        line.name(),
+                                                        Phrase.note(line.note()))
+                                                .binding(sources))
+                                .toList());
         if (report.incomplete()) {
             throw new BeltException.OperationFailed(
                     ImportProblem.LEFT_OUT,
