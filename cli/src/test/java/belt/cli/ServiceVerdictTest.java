@@ -122,31 +122,31 @@ class ServiceVerdictTest {
     /// @return the text that every view must show
     private String provoke(ServiceCause cause, String stack) throws IOException {
         String name = stack + "_app";
-        switch (cause) {
+        return switch (cause) {
             case CRASH_LOOP -> {
                 cluster.tasks().exit(FakeTask.ofService(name), 3);
                 deploy(stack, "restart_policy: {delay: 50ms}");
-                return "keeps restarting: task: non-zero exit (3)";
+                yield "keeps restarting: task: non-zero exit (3)";
             }
             case REJECTED -> {
                 cluster.tasks()
                         .fail(FakeTasks.Step.PREPARE, FakeTask.ofService(name), "no such image");
                 deploy(stack, "restart_policy: {delay: 50ms}");
-                return "keeps being rejected: no such image";
+                yield "keeps being rejected: no such image";
             }
             case NOT_RESTARTED -> {
                 cluster.tasks().exit(FakeTask.ofService(name), 3);
                 deploy(stack, "restart_policy: {delay: 1ms, max_attempts: 1}");
-                return "allows no further attempt: task: non-zero exit (3)";
+                yield "allows no further attempt: task: non-zero exit (3)";
             }
             case JOB_FAILED -> {
                 cluster.tasks().exit(FakeTask.ofService(name), 3);
                 deploy(stack, "mode: replicated-job, restart_policy: {condition: none}");
-                return "failed: task: non-zero exit (3)";
+                yield "failed: task: non-zero exit (3)";
             }
             case UNSCHEDULABLE -> {
                 deploy(stack, "placement: {constraints: [node.hostname==none]}");
-                return "cannot start: no suitable node";
+                yield "cannot start: no suitable node";
             }
             case NODE_DOWN -> {
                 TestNode worker = cluster.addWorker();
@@ -155,19 +155,14 @@ class ServiceVerdictTest {
                 var id = new NodeId(worker.id());
                 worker.kill();
                 propose(new Action.SetNodeDown(id, true, "heartbeat failure"));
-                return "its node is down";
+                yield "its node is down";
             }
-            case UPDATE_PAUSED -> {
-                return pause(stack, " due to failure or early termination of task 1");
-            }
-            case IMAGE_UNAVAILABLE -> {
-                return pause(stack, UpdateStatus.PULL_FAILED + "node1: denied");
-            }
-            case VOLUME_IN_USE -> {
-                return pause(stack, UpdateStatus.VOLUME_IN_USE + "container shell on node1");
-            }
+            case UPDATE_PAUSED -> pause(stack, " due to failure or early termination of task 1");
+            case IMAGE_UNAVAILABLE -> pause(stack, UpdateStatus.PULL_FAILED + "node1: denied");
+            case VOLUME_IN_USE ->
+                    pause(stack, UpdateStatus.VOLUME_IN_USE + "container shell on node1");
             default -> throw new AssertionError("no scenario for " + cause);
-        }
+        };
     }
 
     /// Stores the status directly, because fake machines neither pull images nor run other containers.
