@@ -94,6 +94,11 @@ public final class ComposePart {
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
+    /// Leaves exited containers as they are.
+    public ComposePart withoutRestarts() {
+        return new ComposePart(file, application.map(Application::withoutRestarts), unnamed);
+    }
+
     /// The files of the key `project`.
     public static Optional<ComposeFiles> findProject(Environment environment, ClusterFile file) {
         return file.project()

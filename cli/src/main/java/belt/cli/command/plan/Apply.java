@@ -63,9 +63,12 @@ final class Apply implements Command {
         var check =
                 new PlanCheck(
                         plan, command.map(Spec::name).orElse(""), call.argument(0), call.out());
-        return !call.planning() && command.filter(Spec::executesItsPlan).isPresent()
-                ? applyInOneRun(call, check, inputs)
-                : checkThenRun(call, check, inputs);
+        boolean inOneRun = !call.planning() && command.filter(Spec::executesItsPlan).isPresent();
+        return ScopedValue.where(PlanReview.FORMAT, plan.format())
+                .call(() ->
+                        inOneRun
+                                ? applyInOneRun(call, check, inputs)
+                                : checkThenRun(call, check, inputs));
     }
 
     /// The command plans once, and the steps that pass the check are the ones that it executes.

@@ -9,6 +9,7 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
+import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.model.group.GroupLabels;
@@ -92,12 +93,14 @@ final class Up implements Command {
         UnusedOptions.requireKnownHost(call);
         KeyExposureGuard.offerFix(call);
         List<ProviderType> needs = FileProviders.of(call, file);
-        ComposePart compose =
+        ComposePart read =
                 ComposePart.of(
                         call.invocation().environment(),
                         call.invocation().out(),
                         file,
                         call.has(registryAuth));
+        // The versions that saved format 1 did not plan to start exited containers.
+        ComposePart compose = PlanReview.FORMAT.orElse(0L) == 1 ? read.withoutRestarts() : read;
         for (ClusterFile.Service service : file.services()) {
             if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
                 call.out()

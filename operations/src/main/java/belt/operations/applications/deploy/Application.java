@@ -29,12 +29,19 @@ public final class Application {
     private final StackSpec spec;
     private final ImageLogins logins;
     private final StackPlanner planner;
+    private final boolean restartsExited;
 
-    private Application(Compose compose, StackSpec spec, ImageLogins logins, StackPlanner planner) {
+    private Application(
+            Compose compose,
+            StackSpec spec,
+            ImageLogins logins,
+            StackPlanner planner,
+            boolean restartsExited) {
         this.compose = compose;
         this.spec = spec;
         this.logins = logins;
         this.planner = planner;
+        this.restartsExited = restartsExited;
     }
 
     /// Needs no cluster.
@@ -69,7 +76,8 @@ public final class Application {
                 compose,
                 spec,
                 logins,
-                new StackPlanner(out, new Images(out, logins, environment.clock())));
+                new StackPlanner(out, new Images(out, logins, environment.clock())),
+                compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE));
     }
 
     public StackSpec spec() {
@@ -82,7 +90,12 @@ public final class Application {
 
     /// @param pulls replaces the pull policies of the files, by service name
     public Application withPulls(Map<String, PullPolicy> pulls) {
-        return new Application(compose, spec.withPulls(pulls), logins, planner);
+        return new Application(compose, spec.withPulls(pulls), logins, planner, restartsExited);
+    }
+
+    /// Plans a project like a stack, which leaves exited containers as they are.
+    public Application withoutRestarts() {
+        return new Application(compose, spec, logins, planner, false);
     }
 
     /// The steps for a cluster that does not exist yet.
@@ -99,7 +112,7 @@ public final class Application {
             StackPlanner.Options options,
             Set<String> recreated)
             throws InterruptedException {
-        if (!compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)) {
+        if (!restartsExited) {
             return new ProjectPlan(
                     spec, live, planner.plan(manager, spec, live, options), List.of());
         }
