@@ -2,17 +2,10 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.core.json.JsonReader;
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,8 +35,7 @@ class AlertsIT extends SharedCluster {
                     "autoscaler-stuck pool[1:2]");
 
     private final Terminal sh = new Terminal();
-    private final List<String> started = new CopyOnWriteArrayList<>();
-    private final List<String> resolved = new CopyOnWriteArrayList<>();
+    private final Webhook webhook = new Webhook();
     private final AtomicInteger heartbeats = new AtomicInteger();
 
     @Override
@@ -74,7 +66,7 @@ class AlertsIT extends SharedCluster {
         String host = sh.ok("ip -o route get $(belt ip m1) | grep -oP 'src \\K\\S+'");
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(host), 0), 0);
-        server.createContext("/" + TOKEN + "/ops", this::receive);
+        server.createContext("/" + TOKEN + "/ops", webhook);
         server.createContext("/" + TOKEN + "/hanging", _ -> {});
         server.createContext(
                 "/" + TOKEN + "/heartbeat",
@@ -88,7 +80,7 @@ class AlertsIT extends SharedCluster {
                     "cat alerts.yaml >>belt.yaml; u=http://%s:%d/%s; OPS=$u/ops HANGING=$u/hanging HEARTBEAT=$u/heartbeat belt up -y"
                             .formatted(host, server.getAddress().getPort(), TOKEN));
             System.out.println(sh.ok("bash cause-problems.sh"));
-            awaitAll(started, EXPECTED);
+            awaitAll(webhook.started, EXPECTED);
             allViewsAgree();
             aNewLeaderContinues();
             assertThat(sh.ok("belt ssh 'm[2:3]' -- cat /var/log/belt/beltd.log"))
@@ -127,10 +119,10 @@ class AlertsIT extends SharedCluster {
         int before = heartbeats.get();
         sh.await("belt alert ls", ".*disk-full.*");
         sh.ssh("m2", "rm /var/lib/docker/volumes/ballast");
-        awaitAll(started, List.of("manager-unreachable m1"));
-        awaitAll(resolved, List.of("disk-full m2:/var/lib/docker/volumes"));
+        awaitAll(webhook.started, List.of("manager-unreachable m1"));
+        awaitAll(webhook.resolved, List.of("disk-full m2:/var/lib/docker/volumes"));
         Operator.eventually("a heartbeat of the new leader", () -> heartbeats.get() > before);
-        assertThat(started).containsOnlyOnceElementsOf(EXPECTED);
+        assertThat(webhook.started).containsOnlyOnceElementsOf(EXPECTED);
     }
 
     private static void awaitAll(List<String> received, List<String> wanted)
@@ -139,25 +131,5 @@ class AlertsIT extends SharedCluster {
                 "missing alerts",
                 () -> wanted.stream().filter(each -> !received.contains(each)).toList(),
                 List.of());
-    }
-
-    private void receive(HttpExchange exchange) throws IOException {
-        Object alert =
-                JsonReader.parse(
-                        new String(
-                                exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-        Map.of("started", started, "resolved", resolved)
-                .forEach((change, received) -> {
-                    if (alert instanceof Map<?, ?> body
-                            && body.get(change) instanceof List<?> problems) {
-                        problems.stream()
-                                .map(Map.class::cast)
-                                .forEach(each -> {
-                                    System.out.println(Instant.now() + " " + change + " " + each);
-                                    received.add(each.get("code") + " " + each.get("subject"));
-                                });
-                    }
-                });
-        exchange.sendResponseHeaders(204, -1);
     }
 }

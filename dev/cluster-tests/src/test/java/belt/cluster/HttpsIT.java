@@ -35,16 +35,7 @@ class HttpsIT extends SharedCluster {
 
     /// Every name leads to node3.
     private static final String CA =
-            """
-            printf '{"pebble": {"listenAddress": "%s:14000", "managementListenAddress": "127.0.0.1:15000", "httpPort": 80,
-                "certificate": "ca.crt", "privateKey": "ca.key"}}' $(<host) >pebble.json
-            pebble-challtestsrv -dns01 127.0.0.1:18053 -management 127.0.0.1:18055 -http01 '' -https01 '' -tlsalpn01 '' \\
-                -defaultIPv4 $(<node3) -defaultIPv6 '' >dns.log 2>&1 &
-            echo $! >dns.pid
-            PEBBLE_VA_NOSLEEP=1 pebble -config pebble.json -dnsserver 127.0.0.1:18053 >pebble.log 2>&1 &
-            echo $! >pebble.pid
-            curl -sSfk --noproxy '*' --retry 60 --retry-delay 1 --retry-connrefused https://127.0.0.1:15000/roots/0 >>trusted
-            """;
+            "sh \"$CLONE/dev/cluster-tests/src/test/resources/pebble.sh\" $(<host) $(<node3)";
 
     /// The application keeps connections open, and ends at once when it is stopped.
     private static final String FILE =

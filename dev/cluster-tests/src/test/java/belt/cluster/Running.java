@@ -22,10 +22,12 @@ final class Running {
     private final List<String> err = new CopyOnWriteArrayList<>();
     private final List<Thread> readers;
     private final long begunNanos = System.nanoTime();
+    private String description;
 
     private Running(Process process, List<String> command) {
         this.process = process;
         this.command = command;
+        this.description = String.join(" ", command);
         this.readers =
                 List.of(
                         Thread.startVirtualThread(() -> take(process.getInputStream(), out)),
@@ -34,6 +36,12 @@ final class Running {
 
     static Running begin(ProcessBuilder builder) throws IOException {
         return new Running(builder.start(), List.copyOf(builder.command()));
+    }
+
+    /// Shows this text in the test's output instead of the whole command line.
+    Running loggedAs(String text) {
+        description = text;
+        return this;
     }
 
     private static void take(InputStream in, List<String> lines) {
@@ -91,7 +99,7 @@ final class Running {
     /// The test's output shows where its time went.
     private void log() {
         double seconds = (System.nanoTime() - begunNanos) / 1e9;
-        String line = String.join(" ", command).replace('\n', ' ');
+        String line = description.replace('\n', ' ');
         System.out.printf("%6.1f s  exit %d  %.200s%n", seconds, process.exitValue(), line);
         if (seconds > SLOW_SECONDS) {
             System.out.print(text(err).indent(10));

@@ -29,6 +29,11 @@ final class Terminal {
                         .formatted(Operator.CLONE));
     }
 
+    /// Makes the functions of a test resource available to later scripts.
+    void source(String resource) {
+        profile.append(". \"$CLONE/dev/cluster-tests/src/test/resources/" + resource + "\"\n");
+    }
+
     /// Makes the machines, node2 and node4 with the current engine. Each one's address is in a variable of its name from
     /// then on.
     void createMachines() throws InterruptedException {
@@ -78,7 +83,7 @@ final class Terminal {
 
     Running begin(String script) {
         try {
-            return operator().beginRun(List.of("bash", "-c", profile + script));
+            return operator().beginRun(List.of("bash", "-c", profile + script)).loggedAs(script);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

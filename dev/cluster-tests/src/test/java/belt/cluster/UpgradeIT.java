@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster that the released belt has made is upgraded while its service answers. Its worker has the current engine.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("full")
 class UpgradeIT {
     /// The commit whose nodes users have.
     private static final String LAST = "a5a7c45bbf815ed1f0b671306b287fb9a88cb1a7";
@@ -36,9 +36,6 @@ class UpgradeIT {
 
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String INTERRUPTED = "interrupted belt node drain";
-    private static final String VERSION = "0.3.0";
-    private static final Path BUNDLES =
-            Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
     private static final List<String> NODES =
             List.of("manager1", "manager2", "manager3", "worker1");
 
@@ -71,19 +68,7 @@ class UpgradeIT {
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
                 """
                         .formatted(WITH_STATE ? "- {name: 'pool[1:2]', min: 0, max: 1}" : ""));
-        // Maven may have to fetch libraries
-        String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
-        String released =
-                operator.run(
-                                List.of(
-                                        "nsenter",
-                                        "--net=" + network,
-                                        Operator.CLONE.resolve("dev/released").toString(),
-                                        RELEASED))
-                        .succeeds()
-                        .out()
-                        .strip();
-        var old = new Operator(Path.of(released), operator.folder());
+        var old = new Operator(Builds.released(operator, RELEASED), operator.folder());
         if (WITH_STATE) {
             old.belt("cluster", "new", "--driver", "local", "demo").succeeds();
             old.belt("use", "demo").succeeds();
@@ -273,7 +258,7 @@ class UpgradeIT {
         var client = new SteadyClient(List.of(ip("worker1"), ip("manager1")), 8080);
         try (client) {
             operator.belt("manager", "upgrade", "-y").succeeds();
-            String build = VERSION + commit();
+            String build = Builds.VERSION + commit();
             assertThat(versions()).containsExactly(build, build, build, RELEASED_VERSION);
             if (WITH_STATE) {
                 theStateIsIntactForBothVersions(released);
@@ -284,7 +269,7 @@ class UpgradeIT {
 
         assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
         assertThat(runningTasks()).isEqualTo(tasks);
-        String bundle = bundle();
+        String bundle = Builds.bundleDigest();
         assertThat(onAllNodes("cat /opt/belt/current/.sha256"))
                 .zipSatisfy(
                         NODES, (line, node) -> assertThat(line).matches(node + "\\W+" + bundle));
@@ -361,7 +346,7 @@ class UpgradeIT {
 
     /// `+d35f5234`; there is one, since this is a clone.
     private static String commit() throws IOException {
-        return "+" + Files.readString(BUNDLES.resolve("commit")).strip();
+        return "+" + Files.readString(Builds.BUNDLES.resolve("commit")).strip();
     }
 
     private String ip(String node) throws IOException, InterruptedException {
@@ -392,11 +377,5 @@ class UpgradeIT {
     /// The lines of all nodes, sorted; each begins with the name of its node.
     private List<String> onAllNodes(String command) throws IOException, InterruptedException {
         return onNode(String.join(",", NODES), command).lines().sorted().toList();
-    }
-
-    private static String bundle() throws IOException {
-        try (var files = Files.newDirectoryStream(BUNDLES, "beltd-" + VERSION + "-*.sha256")) {
-            return Files.readString(files.iterator().next()).split(" ")[0].strip();
-        }
     }
 }

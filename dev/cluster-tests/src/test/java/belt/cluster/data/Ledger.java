@@ -3,27 +3,27 @@ package belt.cluster.data;
 import java.util.BitSet;
 
 /// The rows that one workload must have. It lives in the test's memory, out of the cluster's reach. Guarded by its monitor.
-final class Ledger {
+public final class Ledger {
     private final BitSet required = new BitSet();
     private BitSet backedUp = new BitSet();
     private boolean restoring;
     private int restores;
 
-    synchronized void acknowledge(int row) {
+    public synchronized void acknowledge(int row) {
         required.set(row);
     }
 
-    synchronized BitSet rows() {
+    public synchronized BitSet rows() {
         return (BitSet) required.clone();
     }
 
     /// @param rows those that were acknowledged before a successful backup began
-    synchronized void backedUp(BitSet rows) {
+    public synchronized void backedUp(BitSet rows) {
         backedUp = rows;
     }
 
     /// Permits the data to go back to the last backup once, or withdraws that permission.
-    synchronized void permitRestore(boolean permitted) {
+    public synchronized void permitRestore(boolean permitted) {
         restoring = permitted;
     }
 
@@ -35,7 +35,7 @@ final class Ledger {
     /// Compares the rows of a server with the required ones.
     ///
     /// @return those that it lost
-    synchronized BitSet reconcile(BitSet present) {
+    public synchronized BitSet reconcile(BitSet present) {
         BitSet missing = rows();
         missing.andNot(present);
         if (restoring && !missing.isEmpty()) {
