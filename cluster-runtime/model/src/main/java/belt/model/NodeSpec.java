@@ -1,8 +1,6 @@
 package belt.model;
 
 import belt.core.spot.SpotLabels;
-import belt.model.setting.NodeOperations;
-import belt.model.setting.NodeSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -2,14 +2,13 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
-import belt.model.backup.BackupSettings;
 import belt.model.image.ImageName;
 import belt.model.route.Route;
 import belt.model.route.Routing;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
+import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
-import belt.model.setting.ServiceSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package belt.spec;
 
+import belt.model.NodeSettings;
 import belt.model.Resources;
-import belt.model.setting.NodeSettings;
-import belt.model.setting.ServiceSettings;
+import belt.model.ServiceSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -1,8 +1,8 @@
 package belt.operations.up;
 
 import belt.model.Availability;
+import belt.model.NodeSettings;
 import belt.model.ServiceSpec;
-import belt.model.setting.NodeSettings;
 import belt.operations.applications.stack.SpecHash;
 import belt.provider.Machine;
 import java.util.List;

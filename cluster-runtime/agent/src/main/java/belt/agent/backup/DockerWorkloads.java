@@ -6,7 +6,7 @@ import belt.core.Durations;
 import belt.model.LocalVolume;
 import belt.model.TaskId;
 import belt.model.backup.BackupPlan;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package belt.agent.backup;
 
 import belt.model.backup.BackupPlan;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

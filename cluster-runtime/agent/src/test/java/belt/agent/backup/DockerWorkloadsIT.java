@@ -9,7 +9,7 @@ import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.engine.ContainerState;
 import belt.model.TaskId;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

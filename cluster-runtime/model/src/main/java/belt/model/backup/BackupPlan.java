@@ -1,6 +1,7 @@
 package belt.model.backup;
 
 import belt.model.VolumeIdentity;
+import belt.model.setting.BackupSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

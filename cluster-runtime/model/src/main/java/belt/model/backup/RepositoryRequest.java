@@ -5,6 +5,7 @@ import belt.model.ResourceType;
 import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.VolumeIdentity;
+import belt.model.setting.BackupSettings;
 import java.util.List;
 import java.util.Map;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param error why it is malformed
 public record Parsed<T>(@Nullable T value, @Nullable String error) {
-    static <T> Parsed<T> absent() {
+    public static <T> Parsed<T> absent() {
         return new Parsed<>(null, null);
     }
 

@@ -1,4 +1,4 @@
-/// The settings of services and nodes that Docker's API lacks, and their conversion from and to labels.
+/// Values of a service's settings that do not depend on the rest of the model.
 @NullMarked
 package belt.model.setting;
 

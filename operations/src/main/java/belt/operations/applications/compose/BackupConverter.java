@@ -6,7 +6,7 @@ import belt.core.ClaimLabel;
 import belt.core.Durations;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.operations.applications.bind.BindKind;
 import belt.operations.applications.bind.BindVolume;

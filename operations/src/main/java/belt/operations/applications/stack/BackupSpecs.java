@@ -4,7 +4,7 @@ import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.model.FileReference;
 import belt.model.ServiceSpec;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import belt.core.StackLabel;
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
 import belt.model.ServiceSpec;
-import belt.model.backup.BackupSettings;
+import belt.model.setting.BackupSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

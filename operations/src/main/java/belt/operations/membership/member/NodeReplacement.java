@@ -2,8 +2,8 @@ package belt.operations.membership.member;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.model.setting.NodeOperations;
-import belt.model.setting.NodeSettings;
+import belt.model.NodeOperations;
+import belt.model.NodeSettings;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;

@@ -4,7 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
-import belt.model.setting.NodeOperations.Retirement;
+import belt.model.NodeOperations.Retirement;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;

@@ -1,8 +1,8 @@
 package belt.operations.up.clusterfile;
 
 import belt.client.JsonObject;
+import belt.model.NodeSettings;
 import belt.model.group.GroupLabels;
-import belt.model.setting.NodeSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

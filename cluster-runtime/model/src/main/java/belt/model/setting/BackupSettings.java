@@ -1,4 +1,4 @@
-package belt.model.backup;
+package belt.model.setting;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,15 +1,16 @@
-package belt.model.setting;
+package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.codec.MapEncoded;
-import belt.model.FileKind;
-import belt.model.backup.BackupSettings;
 import belt.model.route.Route;
 import belt.model.route.RouteLabels;
 import belt.model.route.Routing;
 import belt.model.scale.Autoscale;
 import belt.model.scale.ScalingPolicy;
 import belt.model.schedule.Schedule;
+import belt.model.setting.BackupSettings;
+import belt.model.setting.Claims;
+import belt.model.setting.Parsed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,8 @@
-package belt.model.setting;
+package belt.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.codec.RecordCodec;
-import belt.model.Availability;
-import belt.model.NodeSpec;
-import belt.model.Role;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

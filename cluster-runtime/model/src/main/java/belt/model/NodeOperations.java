@@ -1,6 +1,5 @@
-package belt.model.setting;
+package belt.model;
 
-import belt.model.Availability;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

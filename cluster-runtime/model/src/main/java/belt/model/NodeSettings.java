@@ -1,8 +1,7 @@
-package belt.model.setting;
+package belt.model;
 
 import belt.core.codec.MapEncoded;
-import belt.model.Availability;
-import belt.model.setting.NodeOperations.Retirement;
+import belt.model.NodeOperations.Retirement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

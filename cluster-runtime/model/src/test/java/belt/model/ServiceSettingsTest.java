@@ -1,12 +1,10 @@
-package belt.model.setting;
+package belt.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.codec.RecordCodec;
-import belt.model.ServiceMode;
-import belt.model.ServiceSpec;
-import belt.model.TaskSpec;
+import belt.model.setting.Claims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
