@@ -244,7 +244,7 @@ public final class CannedApi implements AutoCloseable {
         String job =
                 """
                 {"ID":"s7","Version":{"Index":9},"Spec":{"Name":"data-backup","Labels":{"belt.backup-of":"data","belt.claims":"data"},
-                "TaskTemplate":{"ContainerSpec":{"Args":["sh","-c","","backup","data","/backups","0","web",""]}},
+                "TaskTemplate":{"Runtime":"belt/exec","ContainerSpec":{"Args":["sh","-c","","backup","data","/backups","0","web",""]}},
                 "Mode":{"ReplicatedJob":{"TotalCompletions":1}}},"Endpoint":{},"JobStatus":{"JobIteration":{"Index":1}}}\
                 """;
         answers.put("/services", "[" + WEB + "," + GRAFANA + "," + job + "]");
