@@ -1,0 +1,82 @@
+package belt.operations.access.api;
+
+import belt.core.BeltException;
+import belt.operations.access.api.Apis.Targets;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The machines that a command may call, in order of preference. Holds no state of its own.
+final class ApiCandidates {
+    private final ClusterState cluster;
+    private final Targets targets;
+    private final Supplier<NodeSelection> selection;
+
+    ApiCandidates(ClusterState cluster, Targets targets, Supplier<NodeSelection> selection) {
+        this.cluster = cluster;
+        this.targets = targets;
+        this.selection = selection;
+    }
+
+    /// The nodes given with `--host`, or else all machines.
+    List<Machine> selected() throws InterruptedException {
+        List<String> asked = targets.selectors();
+        if (!asked.isEmpty()) {
+            return selection.get().of(asked);
+        }
+        List<Machine> all = all();
+        if (all.isEmpty()) {
+            throw noMachines();
+        }
+        return all;
+    }
+
+    /// All machines that have an address, the active one first.
+    List<Machine> all() {
+        var all = new ArrayList<Machine>();
+        active().ifPresent(all::add);
+        String first = all.isEmpty() ? "" : all.getFirst().name();
+        cluster.inventory().machines().stream()
+                .filter(machine -> !machine.addresses().isEmpty() && !machine.name().equals(first))
+                .forEach(all::add);
+        return all;
+    }
+
+    Optional<Machine> active() {
+        return cluster.activeHost().flatMap(this::findMachine);
+    }
+
+    Machine forEngine() {
+        return active().or(() ->
+                        cluster.inventory().machines().stream()
+                                .filter(machine -> !machine.addresses().isEmpty())
+                                .findFirst())
+                .orElseThrow(this::noMachines);
+    }
+
+    Optional<Machine> findOwnNode() {
+        return targets.ownAddress()
+                .map(address ->
+                        Machine.named(address, address, "generic", cluster.name())
+                                .addresses(List.of(address))
+                                .state(MachineState.ACTIVE, null)
+                                .build());
+    }
+
+    /// The machine of this name in the cluster's inventory.
+    private Optional<Machine> findMachine(String name) {
+        return cluster.inventory().machines().stream()
+                .filter(machine -> machine.name().equals(name))
+                .findFirst();
+    }
+
+    private BeltException noMachines() {
+        return new BeltException.NotFound(
+                        SwarmProblem.NO_MACHINES, "cluster " + cluster.name() + " has no machines")
+                .withRemedy("belt create 512mb 'node[1:4]'");
+    }
+}
