@@ -56,6 +56,12 @@ final class ApiFailure {
         return String.valueOf(problem.getMessage()).contains("This node is not a swarm manager");
     }
 
+    /// Whether a join outlasted its request and continues in the background.
+    static boolean isJoinPending(BeltException problem) {
+        return String.valueOf(problem.getMessage())
+                .contains("The attempt to join the swarm will continue");
+    }
+
     /// Whether an update was refused because the object has a newer version.
     static boolean isOutOfSequence(BeltException.Conflict problem) {
         return String.valueOf(problem.getMessage()).contains(OUT_OF_SEQUENCE);

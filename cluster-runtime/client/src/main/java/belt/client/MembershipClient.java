@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.BeltException;
 import belt.core.Secret;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,14 +38,23 @@ public final class MembershipClient {
     /// Joins this node to a cluster.
     ///
     /// @param managers their addresses with the cluster port
-    public void join(List<String> managers, Secret token, String advertise) {
-        api.post(
-                "/swarm/join",
-                JsonObject.empty()
-                        .put("0.0.0.0:2377", "ListenAddr")
-                        .put(advertise, "AdvertiseAddr")
-                        .put(managers, "RemoteAddrs")
-                        .put(token.reveal(), "JoinToken"));
+    /// @return false if the join takes longer than the request, and continues in the background
+    public boolean join(List<String> managers, Secret token, String advertise) {
+        try {
+            api.post(
+                    "/swarm/join",
+                    JsonObject.empty()
+                            .put("0.0.0.0:2377", "ListenAddr")
+                            .put(advertise, "AdvertiseAddr")
+                            .put(managers, "RemoteAddrs")
+                            .put(token.reveal(), "JoinToken"));
+            return true;
+        } catch (BeltException e) {
+            if (ApiFailure.isJoinPending(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /// Tells a node that has lost its managers where they answer now. One that has a session ignores it.

@@ -159,9 +159,6 @@ public final class Joiner {
                 .withRemedy("belt swarm leave " + (node.manager() ? "-f " : "") + machine.name());
     }
 
-    /// Docker's text for a join that needs more than 20 s, and continues.
-    private static final String GOES_ON = "The attempt to join the swarm will continue";
-
     private String join(
             ClusterClient manager,
             ClusterClient api,
@@ -183,16 +180,14 @@ public final class Joiner {
                             : "";
             return "This node is already part of this swarm as a " + before.role() + "." + hint;
         }
-        boolean settled = true;
+        boolean settled;
         try {
-            api.membership().join(invitation.managersFor(machine), invitation.token(), "");
+            settled =
+                    api.membership().join(invitation.managersFor(machine), invitation.token(), "");
         } catch (BeltException e) {
-            settled = false;
-            if (!String.valueOf(e.getMessage()).contains(GOES_ON)) {
-                throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
-                        .find(ssh, machine)
-                        .orElse(e);
-            }
+            throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
+                    .find(ssh, machine)
+                    .orElse(e);
         }
         if (!settled || invitation.asManager()) {
             awaitMember(manager, machine, api.system().node().id(), invitation.asManager());
