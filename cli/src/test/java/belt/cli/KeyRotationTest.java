@@ -89,13 +89,13 @@ class KeyRotationTest {
         String[] rotate = HostedCluster.words(ROTATE + "log node-ca secrets");
         ada.belt(6, rotate);
         assertThat(ada.err).contains("--host " + follower.name() + " docker swarm unlock");
-        follower.membership().unlock(key);
+        follower.membership().stored().unlock(key);
         cluster.hosts().nodes().awaitReady();
         ada.belt(0, rotate);
 
         assertThat(ada.err).contains("the unlock key is not replaced");
         follower.restart();
-        follower.membership().unlock(key);
+        follower.membership().stored().unlock(key);
         Cluster expected = stored();
         cluster.await(
                 "it has read its log",

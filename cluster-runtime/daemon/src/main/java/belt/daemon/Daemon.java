@@ -68,7 +68,7 @@ public final class Daemon implements AutoCloseable {
         this.addresses = OwnAddresses.of(config);
         this.runtime = host.open(addresses, identity);
         this.node = new ClusterNode(addresses, identity, runtime, fatal, clock);
-        node.resume();
+        node.stored().resume();
         runtime.start(() ->
                 node.worker()
                         .ifPresent(role -> role.reconnect("the node's description has changed")));

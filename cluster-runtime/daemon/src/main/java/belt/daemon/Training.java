@@ -94,17 +94,18 @@ final class Training {
                                     throw why;
                                 },
                                 Clock.systemUTC())) {
-            node.init(
-                    new LocalNode.InitRequest(
-                            "",
-                            "",
-                            "",
-                            0,
-                            List.of(),
-                            0,
-                            false,
-                            ClusterSpec.DEFAULT,
-                            Availability.ACTIVE));
+            node.entry()
+                    .init(
+                            new LocalNode.InitRequest(
+                                    "",
+                                    "",
+                                    "",
+                                    0,
+                                    List.of(),
+                                    0,
+                                    false,
+                                    ClusterSpec.DEFAULT,
+                                    Availability.ACTIVE));
             Cluster cluster =
                     node.manager()
                             .flatMap(manager ->

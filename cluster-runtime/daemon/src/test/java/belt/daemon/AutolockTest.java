@@ -86,19 +86,20 @@ class AutolockTest {
         assertThat(again.state()).isEqualTo(LocalState.LOCKED);
         assertThatThrownBy(two::init).hasMessageContaining("needs to be unlocked");
         Secret other = UnlockKey.create(new SecureRandom()).text();
-        assertThatThrownBy(() -> again.unlock(other))
+        assertThatThrownBy(() -> again.stored().unlock(other))
                 .isInstanceOf(BeltException.MissingCredentials.class)
                 .hasMessage("swarm could not be unlocked: invalid key provided");
-        assertThatThrownBy(() -> again.unlock(Secret.of("SWMKEY-1-x")))
+        assertThatThrownBy(() -> again.stored().unlock(Secret.of("SWMKEY-1-x")))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage("invalid key string");
         assertThat(again.state()).isEqualTo(LocalState.LOCKED);
 
         try (var _ = new ServerSocket(ofTwo.raftPort(), 1, InetAddress.ofLiteral(two.address()))) {
-            assertThatThrownBy(() -> again.unlock(key)).isInstanceOf(BeltException.Conflict.class);
+            assertThatThrownBy(() -> again.stored().unlock(key))
+                    .isInstanceOf(BeltException.Conflict.class);
         }
         assertThat(again.state()).as("after a start that failed").isEqualTo(LocalState.LOCKED);
-        again.unlock(key);
+        again.stored().unlock(key);
         String worker = cluster(one).workerToken().reveal();
         Await.until(
                 "it has read its log",
@@ -110,7 +111,7 @@ class AutolockTest {
                                     return read != null
                                             && read.workerToken().reveal().equals(worker);
                                 }));
-        assertThatThrownBy(() -> again.unlock(key))
+        assertThatThrownBy(() -> again.stored().unlock(key))
                 .hasMessage("swarm is not locked")
                 .hasFieldOrPropertyWithValue("code", DaemonProblem.NOT_LOCKED);
     }

@@ -107,6 +107,7 @@ class CaRotationTest {
                 .hasMessageContaining("A valid join token is necessary");
         Optional<Duration> again =
                 late.membership()
+                        .entry()
                         .joinByTicket(
                                 List.of(leader.joinAddress()),
                                 new Joining.Request(

@@ -60,7 +60,7 @@ class RestoreTest {
 
     @Test
     void damagedBackupsAndMembersAreLeftAlone() {
-        assertThatThrownBy(() -> one.membership().restore(new byte[] {1, 2, 3}, false))
+        assertThatThrownBy(() -> one.membership().entry().restore(new byte[] {1, 2, 3}, false))
                 .isInstanceOf(BeltException.class);
         assertThat(one.membership().state()).isEqualTo(LocalState.INACTIVE);
 

@@ -194,10 +194,10 @@ public final class DaemonNode implements LocalNode {
     public NodeId init(InitRequest request) {
         try {
             if (!request.forceNewCluster() || node.identity().find().isEmpty()) {
-                return node.init(request);
+                return node.entry().init(request);
             }
             addresses.requireCurrent(request.advertiseAddress());
-            return node.forceNewCluster();
+            return node.entry().forceNewCluster();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BeltException.OperationFailed(
@@ -207,27 +207,27 @@ public final class DaemonNode implements LocalNode {
 
     @Override
     public NodeId restore(byte[] backup, boolean trial) throws InterruptedException {
-        return node.restore(backup, trial);
+        return node.entry().restore(backup, trial);
     }
 
     @Override
     public void join(JoinRequest request) throws InterruptedException {
-        node.join(request);
+        node.entry().join(request);
     }
 
     @Override
     public void unlock(Secret key) throws InterruptedException {
-        node.unlock(key);
+        node.stored().unlock(key);
     }
 
     @Override
     public boolean addLogKey(Secret key, boolean active) throws InterruptedException {
-        return node.addLogKey(key, active);
+        return node.keyring().addLogKey(key, active);
     }
 
     @Override
     public void leave(boolean force) throws InterruptedException {
-        node.leave();
+        node.exit().leave();
     }
 
     @Override

@@ -165,10 +165,10 @@ final class CertificateMonitor implements AutoCloseable {
         switch (answer) {
             case RoleQuery.As(var renewed) -> {
                 LOG.info("{}; the leader has replaced it", reason);
-                node.recovered(identity, renewed).join();
+                node.changes().recovered(identity, renewed).join();
             }
             case RoleQuery.Removed _ ->
-                    node.removed(reason + ", and the node was removed from the cluster");
+                    node.exit().removed(reason + ", and the node was removed from the cluster");
             case RoleQuery.Refused(var why) ->
                     report(
                             reason

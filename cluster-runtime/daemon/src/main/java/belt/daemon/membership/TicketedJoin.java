@@ -56,7 +56,7 @@ public final class TicketedJoin implements AutoCloseable {
             while (Files.exists(JoinOrder.file(config))) {
                 Duration pause;
                 try {
-                    var waiting = node.joinByTicket(wanted.managers(), spec(wanted));
+                    var waiting = node.entry().joinByTicket(wanted.managers(), spec(wanted));
                     if (waiting.isEmpty()) {
                         JoinOrder.remove(config);
                         LOG.info("node joined the cluster");
@@ -65,7 +65,7 @@ public final class TicketedJoin implements AutoCloseable {
                     pause = waiting.get();
                 } catch (BeltException.MissingCredentials | BeltException.InvalidInput e) {
                     LOG.error("join request rejected: {}", e.getMessage());
-                    node.joinFailed(String.valueOf(e.getMessage()));
+                    node.entry().joinFailed(String.valueOf(e.getMessage()));
                     return;
                 } catch (BeltException e) {
                     if (node.identity().find().isPresent()) {

@@ -129,7 +129,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 new CertificateRenewal(
                         owner.identity(),
                         this::send,
-                        owner::renewed,
+                        owner.changes()::renewed,
                         timer,
                         clock,
                         new SplittableRandom());
@@ -354,12 +354,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void roleWanted(Role role) {
-        owner.roleWanted(role);
+        owner.changes().roleWanted(role);
     }
 
     @Override
     public void removed(String text) {
-        owner.removed(text);
+        owner.exit().removed(text);
     }
 
     @Override
@@ -382,11 +382,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void received(Message message) {
         switch (message) {
             case CertificateMessage.RenewReply reply -> {
-                owner.learnLogKey(reply.logKey());
+                owner.keyring().learnLogKey(reply.logKey());
                 renewal.received(reply);
             }
             case CertificateMessage.RenewCertificate _ -> renewal.renewNow();
-            case CertificateMessage.TrustRoot(var rootCertificate) -> owner.trust(rootCertificate);
+            case CertificateMessage.TrustRoot(var rootCertificate) ->
+                    owner.changes().trust(rootCertificate);
             case CertificateMessage.RevokedOperators(var serials) -> owner.revoked(serials);
             case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
             case CertificateMessage.MemberStatus status -> members.received(status);

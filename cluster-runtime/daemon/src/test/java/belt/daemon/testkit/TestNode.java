@@ -161,6 +161,7 @@ public final class TestNode {
         ClusterSpec spec = ClusterSpec.DEFAULT.withHeartbeatPeriod(shared.heartbeat());
         try {
             membership()
+                    .entry()
                     .init(
                             new LocalNode.InitRequest(
                                     "", "", "", 0, List.of(), 0, false, spec, Availability.ACTIVE));
@@ -171,7 +172,9 @@ public final class TestNode {
 
     /// Returns once it has a session and, as a manager, votes.
     public void join(TestNode manager, Secret token) {
-        api.membership().join(List.of(manager.joinAddress()), token, "");
+        if (!api.membership().join(List.of(manager.joinAddress()), token, "")) {
+            throw new AssertionError("the join timed out");
+        }
     }
 
     /// The inside of the running beltd, for the daemon's own tests.
