@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /// A part of a plan's line that keeps its data apart from its wording. Saved plans compare only the data.
 public sealed interface Phrase {
+    @SuppressWarnings("ClassInitializationDeadlock") // only this interface creates values
     Phrase NONE = new Value("");
 
     /// What the operator reads.
