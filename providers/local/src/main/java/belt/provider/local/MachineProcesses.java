@@ -30,6 +30,7 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration KILLED = Duration.ofSeconds(20);
     private static final Duration ORDERLY = Duration.ofSeconds(20);
+    private static final Duration MAX_GRACE_PERIOD = Duration.ofMinutes(5);
     private static final int SIGTERM = 15;
 
     /// systemd powers off on SIGRTMIN+4.
@@ -118,6 +119,9 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     void stop(Optional<Fabric> fabric) throws InterruptedException {
         Optional<ProcessId> init = init();
         if (init.isPresent()) {
+            if (record.init() == MachineRecord.Init.TINI && hasBooted()) {
+                stopContainers(init.get());
+            }
             Deadline deadline = Deadline.in(ORDERLY);
             if (record.init() == MachineRecord.Init.SYSTEMD) {
                 init.get().signal(POWER_OFF);
@@ -131,6 +135,24 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
             }
         }
         removeFromKernel(record.id(), cgroups, fabric);
+    }
+
+    /// The shutdown continues if the engine does not respond or the containers do not stop in time.
+    private static void stopContainers(ProcessId init) throws InterruptedException {
+        Command.of(
+                        "nsenter",
+                        "--all",
+                        "--target=" + init.pid(),
+                        "/usr/bin/env",
+                        "-i",
+                        "PATH=/usr/local/bin:/usr/sbin:/usr/bin",
+                        "timeout",
+                        Long.toString(MAX_GRACE_PERIOD.toSeconds()),
+                        "sh",
+                        "-c",
+                        ShellScript.load(MachineProcesses.class, "stop-containers.sh").text())
+                .within(MAX_GRACE_PERIOD.plus(ORDERLY))
+                .run();
     }
 
     /// Kills it without a shutdown.
@@ -176,7 +198,7 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
         return Stream.generate(group()::processes).limit(2).allMatch(each -> each.isEmpty());
     }
 
-    /// The processes in the machine's own pid namespace, not in a container's: an engine ends its containers itself.
+    /// The processes in the machine's own pid namespace, not in a container's.
     /// Without sshd's listener, at whose end tini exits too, which kills everything at once.
     private List<ProcessId> ownProcesses(ProcessId init) {
         return group().processes().stream()

@@ -81,6 +81,34 @@ class LocalEngineIT {
     }
 
     @Test
+    void stoppingAMachineSendsEachContainerItsStopSignal() throws InterruptedException {
+        Machine machine = create(Map.of());
+        host.sshOutput(
+                machine,
+                """
+                dockerd --live-restore >/var/log/dockerd.log 2>&1 </dev/null &
+                timeout 120 sh -c 'until docker version; do sleep 0.1; done' >/dev/null 2>&1
+                """
+                        + BUSYBOX
+                        + """
+                        run() {
+                            docker run -d -v /srv:/srv $2 bb /bin/busybox sh -c "
+                                trap 'echo saving; busybox sleep 1; echo $1 >/srv/$1; exit' $1
+                                : >/srv/$1; busybox sleep 999 & wait"
+                            timeout 60 sh -c "until [ -e /srv/$1 ]; do sleep 0.1; done"
+                        }
+                        run TERM
+                        run USR1 '--stop-signal SIGUSR1 --stop-timeout 60'
+                        run USR2 '--stop-timeout 1'
+                        """);
+
+        host.open("demo", folder).stop(List.of(machine));
+        host.open("demo", folder).start(List.of(machine));
+
+        assertThat(host.sshOutput(machine, "cat /srv/*")).isEqualTo("TERM\nUSR1");
+    }
+
+    @Test
     @Tag("full")
     void systemdBootsAndRunsAnEngine() throws InterruptedException {
         Machine machine = create(Map.of("init", "systemd"));
