@@ -10,8 +10,7 @@ machines:
 services:
   web: {image: hello, ports: ["8080:80"], memory: 64mb}
 X
-# Under emulation, the first start of containerd can exceed a fixed timeout in dockerd.
-belt up -y --timeout 30m >up.log || belt up -y --timeout 30m >up.log
+belt up -y --timeout 30m >up.log
 
 curl -sSm 60 "$(grep -om 1 'http://[^ ]*' up.log)" | grep 'hello from task web'
 machine=$(echo /sys/fs/cgroup/belt-local/*/)

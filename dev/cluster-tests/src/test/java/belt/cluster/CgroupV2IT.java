@@ -28,7 +28,7 @@ class CgroupV2IT {
         sh.open(new Operator(Operator.CLONE, folder));
         // The server joins the network of the local machines, so there must be one.
         sh.ok("belt cluster new --driver local lab; belt use lab; belt create --bare 128mb anchor");
-        String address = sh.ok("\"$CLONE/dev/vm\" on");
+        String address = sh.ok("\"$CLONE/dev/vm\" --virtual-time on");
         sh.ok(
                 """
                 mkdir -p cli/runtime cli/bundle
