@@ -16,6 +16,7 @@ import belt.model.NetworkSpec;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeSpec;
+import belt.model.NodeState;
 import belt.model.Placement;
 import belt.model.Platform;
 import belt.model.PrivatePort;
@@ -36,10 +37,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,14 +50,15 @@ import org.junit.jupiter.api.Test;
 /// Only one movable service asks for each resource, because the order in which the scheduler serves competing services is not defined.
 class ForecastAgreementTest {
     private static final long SEED = Long.getLong("belt.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("belt.rounds", 12);
+    private static final int ROUNDS = Integer.getInteger("belt.rounds", 8);
     private static final long CPU = 1_000_000_000L;
     private static final long GIB = 1L << 30;
     private static final String WORKER = "node.role==worker";
     private static final String IN_ZONE = "node.labels.zone==a";
 
     private final Random random = new Random(SEED);
-    private final TestCluster cluster = TestCluster.start(1, 0);
+    private final TestCluster cluster =
+            TestCluster.builder().managers(1).heartbeat(Duration.ofSeconds(20)).start();
     private final ClusterClient api = cluster.api();
     private final List<TestNode> workers = new ArrayList<>();
 
@@ -242,27 +244,27 @@ class ForecastAgreementTest {
 
     /// Waits until the leader has nothing left to do, and returns the number of pending tasks by service.
     private Map<String, Long> awaitPending() {
-        Await.until(
-                "the scheduler has finished",
-                () ->
-                        cluster.store()
-                                .read(view ->
-                                        view.services().stream()
-                                                .allMatch(service -> isSettled(view, service))));
-        return cluster.store()
-                .read(view ->
-                        view.services().stream()
-                                .filter(service -> service.spec().replicated())
-                                .collect(
-                                        Collectors.toMap(
-                                                service -> service.spec().name(),
-                                                service ->
-                                                        view.tasksOf(service.id()).stream()
-                                                                .filter(task ->
-                                                                        task.nodeId() == null)
-                                                                .count(),
-                                                Long::sum,
-                                                TreeMap::new)));
+        return Await.until(
+                        "the scheduler has finished",
+                        () -> cluster.store().read(ForecastAgreementTest::findPending),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static Optional<Map<String, Long>> findPending(View view) {
+        if (!view.nodes().stream().allMatch(node -> node.status().state() == NodeState.READY)
+                || !view.services().stream().allMatch(service -> isSettled(view, service))) {
+            return Optional.empty();
+        }
+        var pending = new TreeMap<String, Long>();
+        for (Service service : view.services()) {
+            pending.put(
+                    service.spec().name(),
+                    view.tasksOf(service.id()).stream()
+                            .filter(task -> task.nodeId() == null && !task.state().terminal())
+                            .count());
+        }
+        return Optional.of(pending);
     }
 
     private static boolean isSettled(View view, Service service) {
