@@ -24,9 +24,21 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
-///
-/// @param stack the objects that the plan was made for
-public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins logins) {
+public final class DeployRun {
+    private final Call call;
+    private final StackSpec stack;
+    private final StackPlan plan;
+    private final ImageLogins logins;
+    private boolean openedPorts;
+
+    /// @param stack the objects that the plan was made for
+    DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins logins) {
+        this.call = call;
+        this.stack = stack;
+        this.plan = plan;
+        this.logins = logins;
+    }
+
     public static DeployRun of(Call call, Application application, StackPlan plan) {
         return new DeployRun(call, application.spec(), plan, application.logins());
     }
@@ -64,7 +76,7 @@ public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins 
                                     : null) {
                         deployment.execute(plan, guard.relocation().reassignments());
                     }
-                    ports.update(services, this::consent, lock(call));
+                    openedPorts = ports.update(services, this::consent, lock(call));
                     return afterwards.run();
                 });
     }
@@ -120,7 +132,7 @@ public record DeployRun(Call call, StackSpec stack, StackPlan plan, ImageLogins 
         if (call.out().structured()) {
             plan.planned().forEach(call.out()::plan);
             call.out().expectResults();
-        } else if (!plan.changes()) {
+        } else if (!plan.changes() && !openedPorts) {
             call.out().line("nothing to do");
         }
         if (until != DeploymentWait.Until.ACCEPTED) {

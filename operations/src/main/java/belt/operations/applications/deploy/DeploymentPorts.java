@@ -81,8 +81,10 @@ public final class DeploymentPorts {
     /// service publishes anymore.
     ///
     /// @param services the names of the services whose ports may be opened
-    public void update(Set<String> services, Consent consent, Exclusive lock)
+    /// @return whether a port was opened
+    public boolean update(Set<String> services, Consent consent, Exclusive lock)
             throws InterruptedException {
+        boolean anyOpened = false;
         for (String provider : providers) {
             Map<String, List<PublishedPort>> after = live.read();
             List<PortRange> closed = closed(provider, after, services);
@@ -90,6 +92,7 @@ public final class DeploymentPorts {
             warnOfClosed(provider, closed.stream().filter(port -> !opened.contains(port)).toList());
             if (!opened.isEmpty()) {
                 lock.run(() -> apply(provider, opened));
+                anyOpened = true;
             } else if (admin
                     && rules.hasDeploymentRules(provider)
                     && !rules.kept()
@@ -106,6 +109,7 @@ public final class DeploymentPorts {
                 }
             }
         }
+        return anyOpened;
     }
 
     /// Reads the services again, because another deployment may have held the lock.
