@@ -26,12 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Makes this node a member by creating, restoring or joining a cluster, under the {@link Membership} lock.
 public final class ClusterEntry {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
     private static final Duration READY = Duration.ofSeconds(20);
 
     /// The only manager waits for nobody but itself, however slow it is.
