@@ -13,8 +13,8 @@ X
 belt up -y --timeout 30m >up.log
 
 curl -sSm 60 "$(grep -om 1 'http://[^ ]*' up.log)" | grep 'hello from task web'
-machine=$(echo /sys/fs/cgroup/belt-local/*/)
-task=$(echo "$machine"docker/*/)
+task=$(echo /sys/fs/cgroup/belt-local/*/docker/*/)
+machine=${task%docker/*}
 
 # systemd owns the root group, and must leave the machine's controllers enabled.
 systemctl daemon-reload
