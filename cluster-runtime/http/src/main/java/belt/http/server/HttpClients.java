@@ -42,8 +42,15 @@ final class HttpClients extends HttpConnectionFactory {
             super(configuration, connector, endPoint);
         }
 
+        /// Jetty chooses the thread for a readable socket before it takes the callback. If a non-blocking one, such as
+        /// {@link ClientWatch}, is withdrawn in between, this method is called on the selector's thread. A handler that blocked
+        /// there would stop all connections of the listener.
         @Override
         public void onFillable() {
+            if (!Thread.currentThread().isVirtual()) {
+                Thread.ofVirtual().name("http-request").start(this::onFillable);
+                return;
+            }
             super.onFillable();
             limitHead();
         }
