@@ -15,6 +15,7 @@ services:
     environment:
       DATABASE_URL: postgresql://postgres:example@db/postgres?tcp_user_timeout=8000
       RELEASE: ${RELEASE}
+      RES_OPTIONS: attempts:5 # a beltd that starts on an overloaded host can answer DNS queries late
     volumes: ["./site:/site:ro"]
     healthcheck: {test: [CMD, wget, -qO-, "http://127.0.0.1/cgi-bin/release"], interval: 2s, retries: 150}
     deploy:
