@@ -74,9 +74,12 @@ nodes() {
         if .ManagerStatus.Leader then "leader" else .ManagerStatus.Reachability // "worker" end] | join(" ")' | sort
 }
 
-# Lists the tasks that are starting or stopping.
+# Lists the tasks that are starting or stopping, except on nodes that are down.
 changing_tasks() {
-    api manager1 /tasks | jq -c '[.[] | select(.Status.State | test("complete|shutdown|failed|rejected|orphaned") | not)
+    local down
+    down=$(api manager1 /nodes | jq -c '[.[] | select(.Status.State == "down") | .ID]')
+    api manager1 /tasks | jq -c --argjson down "$down" '[.[] | select(.NodeID | IN($down[]) | not)
+        | select(.Status.State | test("complete|shutdown|failed|rejected|orphaned") | not)
         | select(.Status.State != "running" or .DesiredState != "running") | [.ID, .Status.State, .DesiredState]]'
 }
 

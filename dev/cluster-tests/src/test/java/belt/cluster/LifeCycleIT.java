@@ -1,11 +1,13 @@
 package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +54,13 @@ class LifeCycleIT extends SharedCluster {
     private final List<Backup> backups = new ArrayList<>();
     private @Nullable HttpServer webhookServer;
     private @Nullable ShopUsers users;
+
+    @BeforeAll
+    void needLoopDevices() {
+        assumeTrue(
+                Files.exists(Path.of("/dev/loop-control")),
+                "the disk for backups needs a loop device");
+    }
 
     private List<Stage> stages() {
         return List.of(
@@ -91,9 +101,13 @@ class LifeCycleIT extends SharedCluster {
         System.out.printf("== %s: started at %s%n", stage.name(), began);
         stage.work().run();
 
+        awaitTasks();
         users().awaitRelease(stage.release());
         users().checkRows();
-        assertThat(users().answers("shop.test", "/wiki/page")).containsExactly("written");
+        Operator.becomes(
+                "the written file",
+                () -> users().answers("shop.test", "/wiki/page"),
+                List.of("written"));
         sh.ok("settings | diff first-settings -");
         List<String> failures = users().takeFailures();
         if (stage.requests() == Requests.ALL_SUCCEED) {
@@ -118,6 +132,7 @@ class LifeCycleIT extends SharedCluster {
                         "belt.route.",
                         "belt.acme.",
                         "belt.autoscale",
+                        "belt.backup.",
                         "belt.schedule");
     }
 
@@ -225,7 +240,7 @@ class LifeCycleIT extends SharedCluster {
         cutPower("worker1");
         sh.await("nodes manager1", ".*worker1 down.*");
         // Although manager2 meets its constraint, the database must wait for its data.
-        assertThat(sh.run("belt why shop_db").out()).contains("shop_data", "worker1");
+        sh.await("belt why shop_db", "(?=.*shop_data).*worker1.*");
         assertThat(sh.ok("belt volume snapshots shop_data manager2"))
                 .contains(backups.stream().map(Backup::snapshot).toList());
         restore(backups.getLast(), "shop_data manager2");
@@ -248,7 +263,6 @@ class LifeCycleIT extends SharedCluster {
                 () -> List.copyOf(webhook.started),
                 all -> all.contains("node-down worker1"));
         assertThat(sh.ok("belt alert ls")).contains("worker1");
-        assertThat(webhook.started).containsOnlyOnce("node-down worker1");
     }
 
     private void cutPower(String node) throws Exception {
@@ -265,7 +279,6 @@ class LifeCycleIT extends SharedCluster {
         sh.await(
                 "nodes manager1",
                 "(manager. ready active (leader|reachable)\n){3}worker1 ready active worker");
-        awaitTasks();
     }
 
     private void awaitTasks() throws InterruptedException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -87,9 +88,10 @@ final class ShopUsers implements AutoCloseable {
         writer.submit(() -> {}).get();
     }
 
-    /// The distinct answers of the nodes, or their errors.
+    /// The distinct answers of the nodes, or their errors. Each node is asked three times, to reach all replicas.
     List<String> answers(String host, String path) {
-        return addresses.stream()
+        return Collections.nCopies(3, addresses).stream()
+                .flatMap(List::stream)
                 .map(address -> {
                     try {
                         return https.get(address, host, path);
