@@ -67,6 +67,7 @@ public final class Summaries {
         private String architecture = "x86_64";
         private Instant createdAt = Instant.EPOCH;
         private NodeState state = NodeState.READY;
+        private Membership membership = Membership.ACCEPTED;
         private Availability availability = Availability.ACTIVE;
         private Map<String, String> labels = Map.of();
         private List<String> features = List.of();
@@ -99,6 +100,11 @@ public final class Summaries {
 
         public NodeBuilder state(NodeState value) {
             state = value;
+            return this;
+        }
+
+        public NodeBuilder membership(Membership value) {
+            membership = value;
             return this;
         }
 
@@ -143,7 +149,7 @@ public final class Summaries {
                             "",
                             features),
                     new NodeStatus(state, "", address),
-                    Membership.ACCEPTED,
+                    membership,
                     standing,
                     new NodeSummary.Reported(
                             Words.lower(role),

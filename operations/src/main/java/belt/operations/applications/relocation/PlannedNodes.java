@@ -46,7 +46,9 @@ final class PlannedNodes {
     boolean put(NodeSummary node, NodeSpec spec) {
         // After an election, nodes are unknown until their next heartbeat.
         boolean accepts =
-                spec.availability() == Availability.ACTIVE && node.state() != NodeState.DOWN;
+                spec.availability() == Availability.ACTIVE
+                        && node.state() != NodeState.DOWN
+                        && !node.waits();
         put(PlannedNode.of(node, spec));
         if (!accepts) {
             active.remove(node.id());
