@@ -4,6 +4,7 @@ import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.health.ServiceFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -19,6 +20,9 @@ final class Failures {
     static final Duration WINDOW = Duration.ofMinutes(5);
 
     private static final int THRESHOLD = 5;
+
+    /// The failed starts after which a single replica without data tries another node: before a waiting deployment gives up.
+    private static final int EARLY_THRESHOLD = ServiceFacts.LOOP_FAILURES - 1;
 
     /// Counts are halved at this value, so that failing nodes keep taking turns however long they have failed.
     private static final int MAX_FAILED_STARTS = 40;
@@ -93,6 +97,7 @@ final class Failures {
             return 0;
         }
         int count = now.isAfter(failedStartsExpire) ? 0 : failedStarts.getOrDefault(node, 0);
+        boolean early = single && !keepsData && count >= EARLY_THRESHOLD;
         Deque<Instant> times = crashes.get(node);
         if (times != null) {
             Instant since = now.minus(WINDOW);
@@ -101,6 +106,6 @@ final class Failures {
             }
             count += times.size();
         }
-        return count < THRESHOLD ? 0 : count;
+        return early || count >= THRESHOLD ? count : 0;
     }
 }

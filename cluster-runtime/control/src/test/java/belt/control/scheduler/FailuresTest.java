@@ -12,6 +12,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.health.ServiceFacts;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -67,10 +68,20 @@ class FailuresTest {
     }
 
     @Test
+    void leavesARejectingNodeBeforeADeploymentGivesUp() {
+        cluster.rejecting.add(idle);
+        ServiceId web = cluster.create(WEB);
+        expectOn(busy, web, 30);
+        assertThat(cluster.tasks(web))
+                .filteredOn(Failures::isFailure)
+                .hasSize(ServiceFacts.LOOP_FAILURES - 1);
+    }
+
+    @Test
     void countsAttemptsThatOutlastTheWindow() {
         cluster.alive.remove(idle);
         ServiceId web = cluster.create(WEB);
-        for (int attempt = 0; attempt < 5; attempt++) {
+        for (int attempt = 0; attempt < 2; attempt++) {
             cluster.pass(Duration.ofMinutes(11));
             Task pulling =
                     cluster.tasks(web).stream()
@@ -93,7 +104,7 @@ class FailuresTest {
     @Test
     void aNewLeaderContinuesTheCount() {
         cluster.rejecting.add(idle);
-        ServiceId web = cluster.create(WEB);
+        ServiceId web = cluster.create(mounting("bind"));
         for (int term = 0; term < 5; term++) {
             cluster.pass(Duration.ofSeconds(7));
             cluster.stopLeading();
