@@ -9,6 +9,7 @@ import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Availability;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.UpdateStatus;
@@ -117,6 +118,45 @@ class ServiceVerdictTest {
                 });
         run.belt(0, "compose", "up", "-d", "-p", "shop");
         assertThat(run.out).contains("nothing to do");
+    }
+
+    @Test
+    void aLoopOfSuccessfulExitsIsOnlyAWarning() throws IOException {
+        cluster.tasks().exit(FakeTask.ofService("setup_app"), 0);
+        write("restart_policy: {condition: any, delay: 50ms}");
+        run.belt(0, "compose", "up", "-d", "-p", "setup");
+        awaitCause("setup_app", ServiceCause.CRASH_LOOP);
+        run.belt(0, "compose", "up", "-d", "-p", "setup");
+        assertThat(run.err).contains("it keeps restarting");
+    }
+
+    @Test
+    void anApplicationThatCrashesUntilItsDatabaseIsUpIsDeployed() throws IOException {
+        var starts = new AtomicLong();
+        cluster.tasks()
+                .exit(FakeTask.ofService("late_app").and(_ -> starts.incrementAndGet() <= 2), 1);
+        write("restart_policy: {delay: 50ms}, update_config: {monitor: 200ms}");
+        run.belt(0, "stack", "deploy", "--resolve-image", "never", "late");
+        awaitCause("late_app", ServiceCause.RESTARTED);
+    }
+
+    @Test
+    void aDrainedTaskThatIsNotRestartedIsNotStarting() throws IOException {
+        deploy("drained", "restart_policy: {condition: none}");
+        cluster.awaitRunning("drained_app", 1);
+        setAvailability(Availability.DRAIN);
+        try {
+            awaitCause("drained_app", ServiceCause.NOT_RESTARTED);
+        } finally {
+            setAvailability(Availability.ACTIVE);
+        }
+        assertAllName(ServiceCause.NOT_RESTARTED, "drained", "a task was stopped");
+    }
+
+    private void setAvailability(Availability availability) {
+        cluster.api()
+                .nodes()
+                .change(cluster.leader().id(), spec -> spec.withAvailability(availability));
     }
 
     /// @return the text that every view must show

@@ -169,6 +169,7 @@ final class TaskIndex {
                         ? counts.live() + unreplaced(view, service, failures)
                         : replicas - history.finished(replicas),
                 counts,
+                view.countOf(service.id(), TaskState.SHUTDOWN) > 0,
                 history.pendingReason(counts.pending()),
                 failures);
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param jobIteration the current run of a job
 /// @param desired the number of tasks that should be running; ignored for a job
+/// @param anyStopped whether the cluster has stopped a task, for example to drain its node
 /// @param pendingReason why the scheduler rejects the pending tasks; empty if it has rejected none
 public record ServiceFacts(
         ServiceSpec spec,
@@ -26,6 +27,7 @@ public record ServiceFacts(
         @Nullable UpdateStatus update,
         long desired,
         Counts counts,
+        boolean anyStopped,
         String pendingReason,
         List<SlotFailures> failures) {
     /// This many consecutive failures in one slot are a loop.
@@ -63,7 +65,9 @@ public record ServiceFacts(
         if (spec.job()) {
             find(ServiceCause.JOB_FAILED, this::hasEndedRun).ifPresent(findings::add);
         } else if (counts.live() < desired) {
-            find(ServiceCause.NOT_RESTARTED, SlotFailures::isFinal).ifPresent(findings::add);
+            find(ServiceCause.NOT_RESTARTED, SlotFailures::isFinal)
+                    .or(this::findStopped)
+                    .ifPresent(findings::add);
         }
         if (spec.job() || desired > 0) {
             find(
@@ -76,6 +80,17 @@ public record ServiceFacts(
             findProgress(now).ifPresent(findings::add);
         }
         return new ServiceVerdict(findings);
+    }
+
+    private Optional<Finding> findStopped() {
+        boolean settled = !isUpdating() && counts.live() == counts.running();
+        return anyStopped && settled && spec.task().restart().isNever()
+                ? Optional.of(new Finding(ServiceCause.NOT_RESTARTED, "a task was stopped"))
+                : Optional.empty();
+    }
+
+    private boolean isUpdating() {
+        return update != null && !update.isCompleted();
     }
 
     private static ServiceCause causeOfPause(UpdateStatus update) {
@@ -108,7 +123,7 @@ public record ServiceFacts(
     }
 
     private Optional<Finding> findProgress(Instant now) {
-        boolean updating = update != null && !update.isCompleted();
+        boolean updating = isUpdating();
         if (spec.job()
                 ? counts.running() == 0 && (counts.live() > 0 || !failures.isEmpty())
                 : updating || isBelowReplicas()) {

@@ -38,8 +38,7 @@ public record SlotFailures(
 
     SlotFailures then(SlotFailures next) {
         // The retained history can skip tasks. A task that ran was created when its predecessor
-        // failed,
-        // so its lifetime is the real gap.
+        // failed, so its lifetime is the real gap.
         Instant created = next.last.meta().createdAt();
         boolean ran = next.last.state() != TaskState.REJECTED;
         Duration gap =

@@ -180,7 +180,7 @@ public final class Convergence {
                                 service.isJob()
                                         ? ServiceVerdict.HEALTHY
                                         : poll.tasksOf(service).verdict(clock.instant());
-                        if (changed.isEmpty() && verdict.find(ServiceCause::isLoop).isPresent()) {
+                        if (changed.isEmpty() && keepsFailing(verdict)) {
                             looping.add(service.name());
                             pending.remove(service.name());
                         } else if (isUp(poll, service)) {
@@ -202,6 +202,13 @@ public final class Convergence {
             out.say("waiting for " + String.join(", ", looping) + " to stop restarting");
             await(List.copyOf(looping), Progress.NONE, true);
         }
+    }
+
+    /// A loop of exits with code 0 may be intended, as with a queue worker or a setup container that has `restart: always`.
+    private static boolean keepsFailing(ServiceVerdict verdict) {
+        return verdict.find(ServiceCause::isLoop)
+                .filter(loop -> loop.hasFailures(slot -> slot.last().state() != TaskState.COMPLETE))
+                .isPresent();
     }
 
     private void warnIfFailing(String service, ServiceVerdict verdict) {
@@ -268,7 +275,7 @@ public final class Convergence {
             boolean looping =
                     !stableInLoop.holds(complete, LOOP_MONITOR)
                             && !begun.equals(Instant.MAX)
-                            && verdict.find(ServiceCause::isLoop).isPresent();
+                            && keepsFailing(verdict);
             if (!looping && (stableBefore || stableNow)) {
                 if (!stableBefore) {
                     progress.done(name, "converged: " + tasks.text());

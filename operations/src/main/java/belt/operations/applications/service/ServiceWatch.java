@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,12 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceWatch {
     /// How long a command waits for a cause other than a loop to clear. A node may be joining, for example.
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /// How many failures of one slot a command waits for if their errors differ.
+    private static final int MAX_FAILURES = 10;
+
+    /// The ids of tasks, containers and endpoints, which make equal errors look different.
+    private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{12,64}|[0-9a-z]{25})\\b");
 
     private final Map<String, TaskSummary> tasks = new LinkedHashMap<>();
 
@@ -73,6 +80,8 @@ public final class ServiceWatch {
                         service.updateStatus().orElse(null),
                         current.wanted() < 0 ? 1 : current.wanted() - current.completed(),
                         counts,
+                        current.bySlot().values().stream()
+                                .anyMatch(task -> task.state() == TaskState.SHUTDOWN),
                         history.pendingReason(counts.pending()),
                         history.failures(service.spec(), now.plus(skew), _ -> false))
                 .verdict(now.plus(skew));
@@ -83,14 +92,14 @@ public final class ServiceWatch {
     /// @param verdict the result of {@link #observe} for the same poll
     public Optional<ServiceVerdict.Finding> findLasting(
             ServiceTasks current, ServiceVerdict verdict, Instant now) {
-        Map<String, Long> failures =
-                newlyEnded().stream()
-                        .collect(Collectors.groupingBy(TaskName::slotOf, Collectors.counting()));
+        Map<String, List<TaskSummary>> failures =
+                tasks.values().stream()
+                        .filter(task -> hasEnded(task) && !endedBefore.contains(task.id()))
+                        .sorted(Comparator.comparing(TaskSummary::createdAt).reversed())
+                        .collect(Collectors.groupingBy(TaskName::slotOf));
         List<String> underWay = current.slotsUnderWay();
         boolean blocked =
-                underWay.stream()
-                        .allMatch(slot ->
-                                failures.getOrDefault(slot, 0L) >= ServiceFacts.LOOP_FAILURES);
+                underWay.stream().allMatch(slot -> isStuck(failures.getOrDefault(slot, List.of())));
         Optional<ServiceVerdict.Finding> obstacle =
                 verdict.find(
                         cause -> verdict.isFailing() && !cause.isLoop() && !cause.isPausedUpdate());
@@ -120,10 +129,15 @@ public final class ServiceWatch {
                 .toList();
     }
 
-    private List<TaskSummary> newlyEnded() {
-        return tasks.values().stream()
-                .filter(task -> hasEnded(task) && !endedBefore.contains(task.id()))
-                .toList();
+    /// A different error can be progress, as when the image has arrived but the database is still starting.
+    private static boolean isStuck(List<TaskSummary> newestFirst) {
+        long errors =
+                newestFirst.stream()
+                        .limit(ServiceFacts.LOOP_FAILURES)
+                        .map(task -> ID.matcher(task.status().error()).replaceAll(""))
+                        .distinct()
+                        .count();
+        return newestFirst.size() >= (errors == 1 ? ServiceFacts.LOOP_FAILURES : MAX_FAILURES);
     }
 
     private static boolean hasEnded(TaskSummary task) {

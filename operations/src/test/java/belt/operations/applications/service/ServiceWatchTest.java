@@ -84,6 +84,28 @@ class ServiceWatchTest {
         assertThat(look()).isEqualTo("it keeps restarting: a (3)");
     }
 
+    @Test
+    void aDifferentErrorIsWaitedFor() {
+        look();
+        task(1, "rejected", "shutdown", "registry timeout");
+        crash(2);
+        task(1, "ready", "ready", "");
+        assertThat(look()).isEmpty();
+        tasks.removeLast();
+        crash(1);
+        task(1, "ready", "ready", "");
+        assertThat(look()).isEqualTo("it keeps restarting: a (3)");
+    }
+
+    @Test
+    void errorsThatKeepChangingEndTheWaitToo() {
+        look();
+        for (int i = 1; i <= 10; i++) {
+            task(1, "failed", "ready", "error " + i);
+            assertThat(look()).isEqualTo(i < 10 ? "" : "it keeps restarting: error 10 (10)");
+        }
+    }
+
     private void crash(int times) {
         for (int i = 0; i < times; i++) {
             task(1, "failed", "shutdown", "a");
