@@ -88,6 +88,15 @@ public record Relocation(
                             effect.when(!service.isEmpty())));
         }
 
+        private String sortKey() {
+            return mount.type()
+                    + " "
+                    + mount.source()
+                    + "  "
+                    + node
+                    + (service.isEmpty() ? "" : ": " + service);
+        }
+
         private String text() {
             return mount.text() + (service.isEmpty() ? "" : " of " + service) + " on " + node;
         }
@@ -120,7 +129,11 @@ public record Relocation(
                                     node,
                                     Phrase.note(reason),
                                     Phrase.note(with)))
-                    .binding(tasks, reason.equals(WAITS));
+                    .binding(
+                            tasks,
+                            reason.equals(WAITS),
+                            claimed(),
+                            mounts.stream().map(LocalMount::source).toList());
         }
 
         /// Whether they could go if their volumes did.
@@ -155,6 +168,7 @@ public record Relocation(
                         + ")");
     }
 
+    /// Saved plans, including those of version 0.3.0, depend on the order.
     public List<PlannedChange> planned() {
         Comparator<PlannedChange> order =
                 Comparator.comparing(
@@ -162,21 +176,16 @@ public record Relocation(
                         NaturalOrder.INSTANCE);
         return Stream.concat(
                         data.stream()
-                                .map(each ->
-                                        each.planned(
-                                                stranded.stream()
-                                                        .anyMatch(tasks ->
-                                                                tasks.service()
-                                                                                .equals(
-                                                                                        each
-                                                                                                .service())
-                                                                        && tasks.node()
-                                                                                .equals(
-                                                                                        each
-                                                                                                .node()))))
-                                .sorted(order),
+                                .sorted(Comparator.comparing(Data::sortKey, NaturalOrder.INSTANCE))
+                                .map(each -> each.planned(isStranded(each))),
                         stranded.stream().map(Stranded::planned).sorted(order))
                 .toList();
+    }
+
+    private boolean isStranded(Data left) {
+        return stranded.stream()
+                .anyMatch(tasks ->
+                        tasks.service().equals(left.service()) && tasks.node().equals(left.node()));
     }
 
     /// What the risk `data-loss` is asked for; empty if no data stays behind.

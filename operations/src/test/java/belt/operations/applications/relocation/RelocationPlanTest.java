@@ -1,0 +1,44 @@
+package belt.operations.applications.relocation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.core.Secret;
+import belt.operations.applications.relocation.Relocation.Data;
+import belt.operations.applications.relocation.Relocation.Stranded;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RelocationPlanTest {
+    private static final LocalMount FILES = new LocalMount("volume", "files");
+
+    @Test
+    void listsTheServicesOfAVolumeInTheOrderOfReleasedPlans() {
+        List<Data> data = List.of(new Data(FILES, "web", "n1"), new Data(FILES, "db", "n1"));
+
+        assertThat(PlannedChange.lines(planned(data, "no room", List.of())))
+                .startsWith(
+                        "~ volume files  stays behind on n1: service db stops",
+                        "~ volume files  stays behind on n1: service web continues without its content");
+    }
+
+    @Test
+    void bindsTheDataOfAStrandedTaskButNotTheWordingOfItsReason() {
+        assertThat(inputs("no room", List.of()))
+                .isEqualTo(inputs("insufficient memory", List.of()))
+                .isNotEqualTo(inputs("no room", List.of(FILES)))
+                .isNotEqualTo(inputs(Relocation.CLAIMED, List.of()));
+    }
+
+    private static List<String> inputs(String reason, List<LocalMount> mounts) {
+        return planned(List.of(), reason, mounts).getFirst().inputs().stream()
+                .map(Secret::reveal)
+                .toList();
+    }
+
+    private static List<PlannedChange> planned(
+            List<Data> data, String reason, List<LocalMount> mounts) {
+        var db = new Stranded("db", "n1", List.of("db.1"), reason, false, mounts);
+        return new Relocation(data, List.of(db), List.of(), List.of(), "").planned();
+    }
+}
