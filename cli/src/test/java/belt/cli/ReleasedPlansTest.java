@@ -97,9 +97,24 @@ class ReleasedPlansTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyPlanIsUpToDate() {
+    Stream<DynamicTest> deploymentPlansAreUpToDate() {
+        return upToDate(plans.stream().filter(ReleasedPlansTest::isDeployment).toList());
+    }
+
+    @TestFactory
+    @Tag("full")
+    Stream<DynamicTest> otherPlansAreUpToDate() {
         assertThat(plans).hasSizeGreaterThan(80);
-        return plans.stream()
+        return upToDate(plans.stream().filter(plan -> !isDeployment(plan)).toList());
+    }
+
+    private static boolean isDeployment(JsonObject plan) {
+        return command(plan).matches("(up|compose up|stack deploy|stack rollback) .*");
+    }
+
+    private static Stream<DynamicTest> upToDate(List<JsonObject> chosen) {
+        assertThat(chosen).isNotEmpty();
+        return chosen.stream()
                 .map(plan ->
                         dynamicTest(
                                 command(plan),

@@ -43,7 +43,6 @@ public final class PlanInputs {
     private static final int ITERATIONS = 100_000;
 
     private final List<String> digests = new ArrayList<>();
-
     private final Map<Path, String> fileDigests = new HashMap<>();
     private final Set<Path> sources = new LinkedHashSet<>();
     private final Path planFile;

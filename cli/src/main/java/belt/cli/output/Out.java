@@ -147,7 +147,6 @@ public final class Out implements Reporter {
     /// Prints a change of a plan. In a format for programs the changes are one list, which {@link #endPlan} prints.
     public void plan(PlannedChange change) {
         planned = true;
-
         plan.add(change);
         if (!structured()) {
             change.lines().forEach(text -> line(VisibleText.of(text)));

@@ -77,7 +77,6 @@ final class Resume implements Command {
             OpenCreations open = OpenCreations.of(clusterContext);
             if (call.arguments().isEmpty()) {
                 open.show(call);
-
             } else {
                 OpenCreations.showMachines(call, open.choose(call.arguments()));
             }
