@@ -9,6 +9,7 @@ import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.Words;
 import belt.operations.access.api.Apis;
+import belt.spec.json.EchoMarkers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,7 @@ final class NodeInspect implements Command {
     private static List<String> pretty(JsonObject node) {
         var lines = new ArrayList<String>();
         lines.add("ID:\t\t\t" + node.text("ID"));
-        node.textMap("Spec", "Labels")
+        EchoMarkers.unmark(node.textMap("Spec", "Labels"))
                 .forEach((key, value) -> {
                     if (!lines.contains("Labels:")) {
                         lines.add("Labels:");

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
+import belt.spec.json.EchoMarkers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +48,8 @@ final class ServiceInspect implements Command {
         lines.add("Name:\t\t" + spec.text("Name"));
         if (!spec.textMap("Labels").isEmpty()) {
             lines.add("Labels:");
-            spec.textMap("Labels").forEach((key, value) -> lines.add(" " + key + "=" + value));
+            EchoMarkers.unmark(spec.textMap("Labels"))
+                    .forEach((key, value) -> lines.add(" " + key + "=" + value));
         }
         boolean global = spec.has("Mode", "Global");
         lines.add("Service Mode:\t" + (global ? "Global" : "Replicated"));
