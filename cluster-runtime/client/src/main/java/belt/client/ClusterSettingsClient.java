@@ -141,7 +141,7 @@ public final class ClusterSettingsClient {
             JsonObject seen = api.getObject("/swarm");
             return api.post(
                     "/swarm/update?version=" + seen.number("Version", "Index") + parameters,
-                    change.apply(seen.object("Spec")));
+                    Specs.complete(change.apply(seen.object("Spec"))));
         });
     }
 

@@ -56,10 +56,11 @@ public final class FileClient {
     public void change(SharedFile seen, UnaryOperator<FileSpec> change) {
         api.post(
                 seen.kind().path() + "/" + word(seen.id()) + "/update?version=" + seen.version(),
-                Specs.update(
-                        SpecCodec.file(seen.kind().fileKind()),
-                        seen.document().object("Spec"),
-                        change));
+                Specs.complete(
+                        Specs.update(
+                                SpecCodec.file(seen.kind().fileKind()),
+                                seen.document().object("Spec"),
+                                change)));
     }
 
     public void remove(SharedFile.Kind kind, String id) {

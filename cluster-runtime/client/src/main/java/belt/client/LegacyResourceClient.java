@@ -54,9 +54,13 @@ final class LegacyResourceClient {
         if (!after.equals(before)) {
             api.post(
                     "/swarm/update" + QUERY + "&version=" + cluster.number("Version", "Index"),
-                    after.map(value ->
-                                    spec.put(form.toText(type.encode(name, value)), "Labels", key))
-                            .orElseGet(() -> spec.remove("Labels", key)));
+                    Specs.complete(
+                            after.map(value ->
+                                            spec.put(
+                                                    form.toText(type.encode(name, value)),
+                                                    "Labels",
+                                                    key))
+                                    .orElseGet(() -> spec.remove("Labels", key))));
         }
         return after;
     }

@@ -43,7 +43,7 @@ public final class NodeClient {
             NodeSummary seen = NodeDecoder.decode(stored);
             api.post(
                     "/nodes/" + word(seen.id()) + "/update?version=" + seen.version(),
-                    Specs.update(SpecCodec.NODE, stored.object("Spec"), change));
+                    Specs.complete(Specs.update(SpecCodec.NODE, stored.object("Spec"), change)));
             return seen;
         });
     }

@@ -132,8 +132,8 @@ public final class ServiceClient {
             ServiceSummary seen = require(name);
             ServiceSpec changed = change.apply(seen.spec());
             requireSupport(changed);
-            byte[] body = Specs.update(SpecCodec.SERVICE, seen.storedSpec(), _ -> changed).bytes();
-            api.send("POST", servicePath(seen), body, registryAuth(login));
+            JsonObject body = Specs.update(SpecCodec.SERVICE, seen.storedSpec(), _ -> changed);
+            api.send("POST", servicePath(seen), Specs.complete(body).bytes(), registryAuth(login));
             return seen;
         });
     }
@@ -190,15 +190,15 @@ public final class ServiceClient {
                 return false;
             }
             boolean scaledSince = !seen.storedSpec().equals(entry.document().object("After"));
-            api.post(
-                    servicePath(seen),
+            JsonObject body =
                     Specs.update(
                             SpecCodec.SERVICE,
                             before,
                             spec ->
                                     scaledSince
                                             ? spec.keepingScaled(seen.spec().replicas())
-                                            : spec));
+                                            : spec);
+            api.post(servicePath(seen), Specs.complete(body));
             return true;
         });
     }

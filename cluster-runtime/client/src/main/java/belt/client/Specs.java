@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.spec.ApiError;
+import belt.spec.json.EchoMarkers;
 import belt.spec.json.SpecCodec;
 import java.util.function.UnaryOperator;
 
@@ -23,6 +24,14 @@ final class Specs {
 
     static <T> JsonObject encode(SpecCodec<T> codec, T spec) {
         return JsonObject.of(codec.encode(spec));
+    }
+
+    /// The body of an update that removes whatever the spec omits. Returning the markers is not enough if the leader changes during an
+    /// upgrade: an older leader sends none, and would store the label.
+    static JsonObject complete(JsonObject spec) {
+        return JsonObject.of(spec.members())
+                .remove("Labels", EchoMarkers.LABEL)
+                .put(true, EchoMarkers.MEMBER);
     }
 
     static <T> JsonObject update(SpecCodec<T> codec, JsonObject stored, UnaryOperator<T> change) {

@@ -48,7 +48,7 @@ class LostRaceTest {
         try (ScriptedNode node = node(2, LOST);
                 ClusterClient client = node.client()) {
             client.nodes().change("n1", spec -> spec.withAvailability(Availability.DRAIN));
-            String spec = " {\"Role\":\"worker\",\"Availability\":\"drain\"}";
+            String spec = " {\"Role\":\"worker\",\"Availability\":\"drain\",\"BeltComplete\":true}";
             assertThat(written(node))
                     .containsExactly(
                             "POST /nodes/n1/update?version=1" + spec,

@@ -52,7 +52,7 @@ class NewerManagerTest {
                     .isEqualTo(
                             "POST /nodes/n1/update?version=7 {"
                                     + spec
-                                    + ",\"Availability\":\"drain\"}");
+                                    + ",\"Availability\":\"drain\",\"BeltComplete\":true}");
         }
     }
 
@@ -141,7 +141,22 @@ class NewerManagerTest {
             assertThat(node.requests())
                     .filteredOn(request -> request.startsWith("POST"))
                     .hasSize(2)
-                    .allMatch(request -> request.endsWith(spec + ",\"Labels\":{\"a\":\"b\"}}"));
+                    .allMatch(request ->
+                            request.endsWith(
+                                    spec + ",\"Labels\":{\"a\":\"b\"},\"BeltComplete\":true}"));
+        }
+    }
+
+    /// The leader that receives the update may have another version than the one that was read.
+    @ParameterizedTest
+    @ValueSource(strings = {"", ",\"belt.yaml.complete\":\"true\""})
+    void aRemovalIsTheSameWhicheverLeaderWasRead(String marker) throws Exception {
+        String document = "{\"Spec\":{\"Labels\":{\"belt.upgrading\":\"x\"" + marker + "}}}";
+        try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, document));
+                ClusterClient client = node.client()) {
+            client.nodes().change("n1", live -> live.withoutLabel("belt.upgrading"));
+            assertThat(node.requests().getLast())
+                    .endsWith(" {\"Labels\":{},\"BeltComplete\":true}");
         }
     }
 }

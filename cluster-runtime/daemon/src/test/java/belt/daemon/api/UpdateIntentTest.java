@@ -24,12 +24,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// Generated updates with generated headers: only the body decides which of belt's settings remain. `-Dbelt.seeds` runs more of them.
+/// Generated updates with generated headers: only the body can remove belt's settings. `-Dbelt.seeds` runs more of them.
 class UpdateIntentTest {
     private static final List<String> AGENTS =
             List.of(
                     "",
-                    "belt",
                     "belt/2",
                     "Docker-Client/28.2.2 (linux)",
                     "docker-sdk-python/7.1",
@@ -163,6 +162,69 @@ class UpdateIntentTest {
         }
     }
 
+    @Test
+    void otherSignsOfACompleteUpdateAlsoRemoveSettings() throws IOException {
+        createInStack("db", "");
+        for (Consumer<JsonObject> sign :
+                List.<Consumer<JsonObject>>of(
+                        spec -> spec.put(true, EchoMarkers.MEMBER),
+                        spec -> spec.put("1", "Labels", "belt.yaml.hash"))) {
+            update("/services/db", spec -> spec.put("data", "Labels", "belt.claims"));
+            update("/services/db", spec -> sign.accept(spec.remove("Labels")));
+            assertThat(labels("/services/db")).doesNotContainKey("belt.claims");
+        }
+    }
+
+    @Test
+    void anEarlyBeltKeepsDefaultClaimsAlthoughItReturnsTheMarker() throws IOException {
+        createInStack("db", ",'belt.claims':'a,b','belt.claims.default':'a'");
+
+        update(
+                "/services/db",
+                "belt",
+                spec -> spec.put(Map.of(EchoMarkers.LABEL, "true"), "Labels"));
+
+        assertThat(labels("/services/db"))
+                .isEqualTo(Map.of("belt.claims", "a", "belt.claims.default", "a"));
+    }
+
+    @Test
+    void noClientPrunesABackupJob() throws IOException {
+        String list =
+                "/services?filters=%7B%22label%22:%5B%22com.docker.stack.namespace=shop%22%5D%7D";
+        createInStack("job", ",'belt.backup-of':'data','belt.backup.repository':'/backups'");
+        for (String agent : AGENTS) {
+            createInStack("db", "");
+            String listed = admin.ask("GET", list, header(agent), "").body();
+            for (JsonObject each : JsonObject.parseList(listed.getBytes(StandardCharsets.UTF_8))) {
+                admin.ask("DELETE", "/services/" + each.text("ID"), header(agent), "");
+            }
+            assertThat(admin.ask("GET", "/services/db", "").status()).as(agent).isEqualTo(404);
+            assertThat(admin.ask("GET", "/services/job", "").status()).as(agent).isEqualTo(200);
+        }
+
+        // Only `docker stack rm` goes on to remove the networks.
+        for (String agent : List.of("belt/2", "")) {
+            assertThat(admin.ask("GET", "/services/job", "").status()).isEqualTo(200);
+            create(
+                    "/networks",
+                    "{'Name':'net','Driver':'overlay','Labels':{'com.docker.stack.namespace':'shop'}}");
+            admin.ask("DELETE", "/networks/" + get("/networks/net").text("Id"), header(agent), "");
+        }
+        assertThat(admin.ask("GET", "/services/job", "").status()).isEqualTo(404);
+    }
+
+    private static String header(String agent) {
+        return agent.isEmpty() ? "" : "User-Agent: " + agent + "\r\n";
+    }
+
+    private void createInStack(String name, String moreLabels) throws IOException {
+        create(
+                "/services",
+                "{'Name':'%s','Labels':{'com.docker.stack.namespace':'shop'%s},'Mode':{'Replicated':{'Replicas':0}},'TaskTemplate':{'ContainerSpec':{'Image':'x'}}}"
+                        .formatted(name, moreLabels));
+    }
+
     private void create(String path, String body) throws IOException {
         TlsCaller.Answer answer =
                 admin.ask(
@@ -173,13 +235,17 @@ class UpdateIntentTest {
         assertThat(answer.status()).as(answer.body()).isEqualTo(201);
     }
 
-    /// Repeats the request if a control loop has changed the object since it was read.
     private String update(String path, Consumer<JsonObject> change) throws IOException {
+        return update(path, AGENTS.get(random.nextInt(AGENTS.size())), change);
+    }
+
+    /// Repeats the request if a control loop has changed the object since it was read.
+    private String update(String path, String agent, Consumer<JsonObject> change)
+            throws IOException {
         while (true) {
             JsonObject seen = get(path);
             JsonObject spec = seen.object("Spec");
             change.accept(spec);
-            String agent = AGENTS.get(random.nextInt(AGENTS.size()));
             TlsCaller.Answer answer =
                     admin.ask(
                             "POST",
@@ -188,7 +254,7 @@ class UpdateIntentTest {
                                     + seen.number("Version", "Index")
                                     + (random.nextBoolean() ? "&registryAuthFrom=spec" : ""),
                             "Content-Type: application/json\r\n"
-                                    + (agent.isEmpty() ? "" : "User-Agent: " + agent + "\r\n")
+                                    + header(agent)
                                     + (random.nextBoolean() ? "X-Registry-Auth: e30=\r\n" : ""),
                             spec.toString());
             if (!answer.body().contains("out of sequence")) {

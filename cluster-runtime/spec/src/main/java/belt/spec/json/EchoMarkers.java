@@ -1,6 +1,7 @@
 package belt.spec.json;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Distinguishes a setting that a client has removed from one that it never saw. Responses have a marker next to belt's settings. A client
@@ -9,8 +10,12 @@ public final class EchoMarkers {
     /// Accompanies `belt.*` labels. When belt 0.3.0 deploys, it returns labels that start with `belt.yaml.` and does not compare them.
     public static final String LABEL = "belt.yaml.complete";
 
-    /// Accompanies the members of `ContainerSpec` that Docker's API lacks. A client that drops unknown members drops this one too.
+    /// Accompanies the members of `ContainerSpec` that Docker's API lacks. A client that drops unknown members drops this one too. At the
+    /// top level of a request, it stands for both markers.
     public static final String MEMBER = "BeltComplete";
+
+    /// Only `belt up` writes this label. Before 0.3.0, it edits the labels that it has read but drops {@link #LABEL}.
+    private static final String APPLIED_HASH = "belt.yaml.hash";
 
     private EchoMarkers() {}
 
@@ -37,14 +42,17 @@ public final class EchoMarkers {
         if (!labels.containsKey(LABEL)) {
             return labels;
         }
-        var own = new HashMap<>(labels);
+        var own = new LinkedHashMap<>(labels);
         own.remove(LABEL);
         return own;
     }
 
     /// Whether the labels that a request omits are to be removed.
     public static boolean hasCompleteLabels(Fields body) {
-        return "true".equals(body.textMap("Labels").get(LABEL));
+        Map<String, String> labels = body.textMap("Labels");
+        return body.flag(MEMBER)
+                || "true".equals(labels.get(LABEL))
+                || labels.containsKey(APPLIED_HASH);
     }
 
     /// The labels to store after an update: those that were sent and, unless they are complete, the other stored `belt.*` labels.

@@ -54,8 +54,8 @@ public final class SwarmApi {
     }
 
     private static StateLabels visibleState(Exchange exchange) {
-        // Versions of belt before 0.3.0 read their state from labels, and send no version.
-        return "belt".equals(exchange.header("User-Agent"))
+        // Versions of belt before 0.3.0 read their state from labels.
+        return Requests.isFromEarlyBelt(exchange)
                         || exchange.query().strictFlag(LegacyForms.LABELS_PARAMETER)
                 ? StateLabels.ALL
                 : StateLabels.RULES;

@@ -19,6 +19,7 @@ import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
+import belt.http.swarm.service.StackBackupJobs;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.spec.ApiError;
@@ -249,11 +250,14 @@ public final class NetworksApi {
         giveBack();
         gate.onLeader(
                         (_, _, cluster) -> {
-                            String id =
+                            Network network =
                                     cluster.store()
-                                            .read(view -> Lookup.network(view, parts.getFirst()))
-                                            .id();
-                            cluster.control().removeNetwork(id);
+                                            .read(view -> Lookup.network(view, parts.getFirst()));
+                            if (network.id().equals(parts.getFirst())) {
+                                StackBackupJobs.removeBefore(
+                                        exchange, cluster, network.spec().labels());
+                            }
+                            cluster.control().removeNetwork(network.id());
                             exchange.empty(204);
                         })
                 .answer(exchange, parts);

@@ -167,9 +167,9 @@ public final class FilesApi {
                                         kind,
                                         file.name(),
                                         file.labels()));
-        cluster.store()
-                .read(view -> StackBackupJobs.removedWith(exchange, view, file, parts.getFirst()))
-                .forEach(job -> cluster.control().removeService(job.id()));
+        if (file.id().equals(parts.getFirst())) {
+            StackBackupJobs.removeBefore(exchange, cluster, file.labels());
+        }
         cluster.control().removeFile(file.id());
         exchange.empty(204);
     }

@@ -195,7 +195,7 @@ public final class ServicesApi {
         } else {
             // Docker gives a spec without a name a random one, then rejects it as a rename
             ServiceSpec named = sent.name().isEmpty() ? sent.withName(service.spec().name()) : sent;
-            var preserved = PreservedSettings.of(exchange.version(), body, service.spec(), named);
+            var preserved = PreservedSettings.of(exchange, body, service.spec(), named);
             ServiceSpec spec = preserved.spec();
             warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);
@@ -283,10 +283,6 @@ public final class ServicesApi {
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
         ReservedObjects.checkService(exchange, cluster.store(), service.spec());
         cluster.control().removeService(service.id());
-        cluster.store()
-                .read(view ->
-                        StackBackupJobs.removedWith(exchange, view, service, parts.getFirst()))
-                .forEach(job -> cluster.control().removeService(job.id()));
         exchange.empty(200);
     }
 

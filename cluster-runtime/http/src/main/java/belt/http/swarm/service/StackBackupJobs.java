@@ -3,23 +3,25 @@ package belt.http.swarm.service;
 import belt.core.StackLabel;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.Filters;
+import belt.http.swarm.node.LocalNode;
 import belt.model.Service;
-import belt.model.StoredFile;
 import belt.store.View;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /// Protects a stack's backup jobs from `docker stack deploy --prune`, which removes every listed service that is not in the compose file.
 /// `docker stack rm` sends the same requests. So the jobs are omitted from the list that both commands read, and are removed together with
-/// the stack's secrets, which only `docker stack rm` deletes. A job with external secrets is removed with the stack's last service.
-final class StackBackupJobs {
+/// the stack's secrets, configs or networks, which only `docker stack rm` deletes.
+public final class StackBackupJobs {
 
     private StackBackupJobs() {}
 
-    /// Whether the `docker` command lists the services of one stack in order to change them. For display it also requests their status.
+    /// Whether this is the query with which the `docker` command lists the services of a stack to change them. For display, it also requests
+    /// their status, as belt always does.
     static boolean areHiddenFrom(Exchange exchange, Filters filters) {
         List<String> labels = filters.all("label");
-        return isDockerCli(exchange)
-                && !exchange.query().strictFlag("status")
+        return !exchange.query().strictFlag("status")
                 && !filters.has("name")
                 && !filters.has("id")
                 && !filters.has("mode")
@@ -30,65 +32,35 @@ final class StackBackupJobs {
     /// Whether this is a backup job of a stack that still has services of its own.
     static boolean isProtected(View view, Service service) {
         return isBackup(service)
-                && !siblings(view, service).stream().allMatch(StackBackupJobs::isBackup);
+                && !servicesOfStack(view, service.spec().labels()).stream()
+                        .allMatch(StackBackupJobs::isBackup);
     }
 
-    /// The backup jobs to remove together with a service.
+    /// Removes the backup jobs of a stack that has no other services, before one of its secrets, configs or networks is removed by its id.
     ///
-    /// @param reference how the request names the service; `docker stack rm` uses the id
-    static List<Service> removedWith(
-            Exchange exchange, View view, Service service, String reference) {
-        if (!isDockerCli(exchange)
-                || isBackup(service)
-                || !service.id().value().equals(reference)) {
-            return List.of();
+    /// @param labels those of the secret, config or network
+    public static void removeBefore(
+            Exchange exchange, LocalNode.Standing.Leading cluster, Map<String, String> labels) {
+        // belt removes exactly what its plan lists.
+        if (Objects.toString(exchange.header("User-Agent"), "").startsWith("belt")) {
+            return;
         }
-        List<Service> rest = siblings(view, service);
-        return rest.stream().allMatch(StackBackupJobs::isBackup)
-                ? rest.stream()
-                        .filter(job ->
-                                view.files().stream()
-                                        .noneMatch(file -> usersInStack(view, file).contains(job)))
-                        .toList()
-                : List.of();
-    }
-
-    /// The backup jobs to remove before a secret, if nothing else is left of their stack.
-    static List<Service> removedWith(
-            Exchange exchange, View view, StoredFile file, String reference) {
-        if (!isDockerCli(exchange) || !file.id().equals(reference)) {
-            return List.of();
+        List<Service> rest = cluster.store().read(view -> servicesOfStack(view, labels));
+        if (rest.stream().allMatch(StackBackupJobs::isBackup)) {
+            rest.forEach(job -> cluster.control().removeService(job.id()));
         }
-        return usersInStack(view, file).stream()
-                .filter(each -> isBackup(each) && !isProtected(view, each))
-                .toList();
-    }
-
-    private static List<Service> usersInStack(View view, StoredFile file) {
-        String stack = file.labels().get(StackLabel.NAME);
-        return view.usersOf(file.id()).stream()
-                .filter(each ->
-                        stack != null && stack.equals(each.spec().labels().get(StackLabel.NAME)))
-                .toList();
-    }
-
-    private static boolean isDockerCli(Exchange exchange) {
-        String agent = exchange.header("User-Agent");
-        return agent != null && agent.startsWith("Docker-Client");
     }
 
     private static boolean isBackup(Service service) {
         return service.spec().settings().backupVolume().isPresent();
     }
 
-    private static List<Service> siblings(View view, Service service) {
-        String stack = service.spec().labels().get(StackLabel.NAME);
+    private static List<Service> servicesOfStack(View view, Map<String, String> labels) {
+        String stack = labels.get(StackLabel.NAME);
         return stack == null
                 ? List.of()
                 : view.services().stream()
-                        .filter(each ->
-                                !each.id().equals(service.id())
-                                        && stack.equals(each.spec().labels().get(StackLabel.NAME)))
+                        .filter(each -> stack.equals(each.spec().labels().get(StackLabel.NAME)))
                         .toList();
     }
 }
