@@ -1,6 +1,7 @@
 package belt.spec;
 
 import belt.core.BeltException;
+import belt.core.codec.MapEncoded;
 import belt.model.ProjectMount;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -113,6 +114,8 @@ final class Settings {
             addComponents("deploy.", (Record) mode);
         } else if (value instanceof Record record) {
             addComponents(label + ".", record);
+        } else if (value instanceof MapEncoded encoded) {
+            add("labels", encoded.toMap());
         } else if (value instanceof Map<?, ?> map) {
             new TreeMap<>(map).forEach((key, each) -> addText(label, key + "=" + each));
         } else if (value instanceof List<?> list) {
