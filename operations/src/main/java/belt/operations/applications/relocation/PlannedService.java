@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// @param present as it is now
 record PlannedService(
         ServiceSummary present, ServiceSpec spec, Requirements requirements, Demand demand) {
-    static final Comparator<PlannedService> LARGEST_FIRST =
+    static final Comparator<PlannedService> PACKING_ORDER =
             Comparator.comparingLong(
                             (PlannedService each) -> -each.demand.resources().memoryBytes())
                     .thenComparing(PlannedService::name);

@@ -81,7 +81,7 @@ public final class Room {
         return counts().entrySet().stream()
                 .filter(each -> each.getValue() > 0)
                 .flatMap(each -> workload.find(each.getKey()).stream())
-                .sorted(PlannedService.LARGEST_FIRST)
+                .sorted(PlannedService.PACKING_ORDER)
                 .map(PlannedService::present)
                 .toList();
     }

@@ -86,7 +86,7 @@ final class TaskForecast {
     /// The tasks that need another node, the largest first. Those of global services only end.
     private Map<PlannedService, Deque<PlacedTask>> evicted(
             PlannedNode node, PlannedNodes.Step step) {
-        var evicted = new TreeMap<PlannedService, Deque<PlacedTask>>(PlannedService.LARGEST_FIRST);
+        var evicted = new TreeMap<PlannedService, Deque<PlacedTask>>(PlannedService.PACKING_ORDER);
         var live = new ArrayList<>(tasks.live(node.key()));
         live.sort(Comparator.comparingLong(PlacedTask::slot));
         for (PlacedTask task : live) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Follows the verdict on one service over a client's polls. It remembers ended tasks, because the cluster removes them. Not thread-safe.
 public final class ServiceWatch {
     /// How long a command waits for a cause other than a loop to clear. A node may be joining, for example.
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(10);
 
     /// How many failures of one slot a command waits for if their errors differ.
     private static final int MAX_FAILURES = 10;
@@ -107,7 +107,7 @@ public final class ServiceWatch {
             blockedSince = null;
         } else if (blockedSince == null) {
             blockedSince = now;
-        } else if (!now.isBefore(blockedSince.plus(PATIENCE))) {
+        } else if (!now.isBefore(blockedSince.plus(BLOCKED_TIMEOUT))) {
             return obstacle;
         }
         return blocked && !underWay.isEmpty()
