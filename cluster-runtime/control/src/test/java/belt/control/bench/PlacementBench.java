@@ -94,13 +94,16 @@ public final class PlacementBench {
         long start = cpu();
         creations.forEach(log::jumpTheQueue);
         orchestrator.step(Duration.ZERO);
-        for (int i = 0; i < 3; i++) {
+        // Both loops limit their work per round, so large services take many rounds.
+        long written = -1;
+        while (written < log.bytes()) {
+            written = log.bytes();
             long before = cpu();
             scheduler.step(Duration.ZERO);
             scheduling += cpu() - before;
             log.commitAll();
+            orchestrator.step(Duration.ZERO);
         }
-        orchestrator.step(Duration.ZERO);
         double micros = (cpu() - start) / 1e3 / tasks;
         long placed =
                 store.read(view -> view.tasks().stream().filter(t -> t.number() != 0).count());
