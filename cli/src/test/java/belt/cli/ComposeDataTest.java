@@ -111,6 +111,24 @@ class ComposeDataTest {
     }
 
     @Test
+    void theImageCheckAllowsNodesAndRegistriesThatStartLater() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                services:
+                  registry: {image: hello, ports: ['5999:80']}
+                  web: {image: '127.0.0.1:5999/web'}
+                  gpu:
+                    image: 127.0.0.1:1/gpu
+                    deploy: {placement: {constraints: [node.hostname == later]}}
+                """);
+
+        world.pipeline(folder, "deploy").belt(0, "stack", "deploy", "-d", "shop");
+
+        assertThat(cluster.api().services().list()).hasSize(3);
+    }
+
+    @Test
     void aRollbackRestartsAServiceWhoseFilesAJobHasReplaced() throws IOException {
         world.push(folder, "app:1", "null");
         Path code =

@@ -50,6 +50,7 @@ public record Comparison(
         return step instanceof UpStep.Provisioning
                 || step instanceof UpStep.StartMachines
                 || step instanceof UpStep.UpdateNodes
+                || step instanceof UpStep.ConfigureEngines
                 || step instanceof UpStep.InitCluster
                 || step instanceof UpStep.Join;
     }

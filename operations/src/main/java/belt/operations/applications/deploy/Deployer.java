@@ -18,7 +18,7 @@ public final class Deployer {
     /// What the command does to the nodes before it deploys.
     ///
     /// @param exist false for a new cluster
-    /// @param change whether nodes join, start or are upgraded; checks that depend on them are then postponed
+    /// @param change whether nodes join, start, are upgraded or get new engine settings; checks that depend on them are then postponed
     /// @param joining the number of new nodes
     public record Nodes(boolean exist, boolean change, long joining) {
         public static final Nodes UNCHANGED = new Nodes(true, false, 0);

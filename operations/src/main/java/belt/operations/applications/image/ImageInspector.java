@@ -59,6 +59,7 @@ public final class ImageInspector {
         }
         List<Fanout.Job<List<String>>> jobs =
                 requests.stream()
+                        .filter(each -> each.volumes() || canVerify(each, nodes))
                         .map(each ->
                                 new Fanout.Job<>(
                                         each.spec().name(), () -> inspect(each, manager, nodes)))
@@ -75,6 +76,23 @@ public final class ImageInspector {
                 .filter(each -> !each.volumes())
                 .forEach(each -> volumes.remove(each.spec().name()));
         return volumes;
+    }
+
+    /// The nodes that will run the service may be down or may join later. Other nodes cannot tell whether those have the image.
+    private static boolean canVerify(Request request, List<NodeSummary> nodes) {
+        Requirements requirements = Requirements.of(request.spec());
+        return nodes.stream()
+                        .anyMatch(
+                                node -> canInspect(node, requirements) && suits(node, requirements))
+                && nodes.stream()
+                        .filter(node -> request.running().contains(node.id()))
+                        .allMatch(node -> canInspect(node, requirements));
+    }
+
+    private static boolean canInspect(NodeSummary node, Requirements requirements) {
+        return node.ready()
+                && node.keepsImages()
+                && node.description().features().containsAll(requirements.features());
     }
 
     private record Attempt(Supplier<ClusterClient> node, boolean pull) {}
@@ -125,21 +143,16 @@ public final class ImageInspector {
                                 : "no node has it, and the pull policy forbids pulling it; use --pull missing");
     }
 
-    /// The nodes that are most likely to run the service come first.
+    /// The nodes that are most likely to run the service come first. Any node can report volumes, so one with a known address is preferred for that.
     private List<Supplier<ClusterClient>> candidates(Request request, List<NodeSummary> nodes) {
         MachineNodes machines = apis.machineNodes(nodes);
         ServiceSpec spec = request.spec();
         Requirements requirements = Requirements.of(spec);
         return nodes.stream()
-                .filter(node ->
-                        node.ready()
-                                && node.keepsImages()
-                                && node.description()
-                                        .features()
-                                        .containsAll(requirements.features()))
+                .filter(node -> canInspect(node, requirements))
                 .sorted(
-                        Comparator.comparing(
-                                        (NodeSummary node) -> machines.findMachine(node).isEmpty())
+                        Comparator.comparing((NodeSummary node) ->
+                                        request.volumes() && machines.findMachine(node).isEmpty())
                                 .thenComparing(node -> !suits(node, requirements))
                                 .thenComparing(node -> !request.running().contains(node.id()))
                                 .thenComparing(node -> Sha256.ofText(spec.image() + node.id())))

@@ -236,7 +236,23 @@ public final class Images {
                 && (!spec.replicated() || spec.replicas() > 0)
                 && live.service(spec.name())
                         .filter(before -> before.spec().image().equals(spec.image()))
-                        .isEmpty();
+                        .isEmpty()
+                && !startsRegistry(stack, live, ImageName.registry(spec.image()));
+    }
+
+    /// Whether the registry may be a service of the stack that is not running yet. Tasks retry their pulls until it is.
+    private static boolean startsRegistry(StackSpec stack, LiveStack live, String registry) {
+        return stack.services().values().stream()
+                .filter(spec -> mayServe(spec, registry))
+                .anyMatch(spec ->
+                        live.service(spec.name()).filter(each -> each.running() > 0).isEmpty());
+    }
+
+    private static boolean mayServe(ServiceSpec spec, String registry) {
+        return spec.routes().stream().anyMatch(route -> route.host().equals(registry))
+                || spec.ports().stream().anyMatch(port -> registry.endsWith(":" + port.published()))
+                || spec.privatePorts().stream()
+                        .anyMatch(port -> registry.endsWith(":" + port.published()));
     }
 
     private static Set<String> names(StackSpec stack, Predicate<ServiceSpec> test) {
