@@ -130,6 +130,20 @@ class UpdateIntentTest {
     }
 
     @Test
+    void aClientThatDoesNotKnowTheDialectCanTurnAProjectIntoAStack() throws IOException {
+        create(
+                "/services",
+                "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x','TaskOptions':['keep-unhealthy']}}}");
+        update("/services/web", spec -> spec.put(Map.of("Image", "y"), CONTAINER));
+        assertThat(get("/services/web").object("Spec").text("Dialect")).isEqualTo("compose");
+
+        update(
+                "/services/web",
+                spec -> spec.remove("TaskTemplate", "ContainerSpec", "TaskOptions"));
+        assertThat(get("/services/web").object("Spec").has("Dialect")).isFalse();
+    }
+
+    @Test
     void onlyItsDefiningLabelReplacesASetting() throws IOException {
         create(
                 "/services",
