@@ -96,8 +96,12 @@ class EntryPointsTest {
             // belt up removes only the services that it has created.
             deploy(entries.getFirst());
             awaitExit(name);
-            assertThat(agreed(entries, " --plan").lines().contains("~ service " + name + "_once"))
-                    .as("restarts an exited container")
+            assertThat(cluster.belt("up").out).contains("nothing to do");
+            assertThat(
+                            run(entries.getLast(), " --plan")
+                                    .lines()
+                                    .contains("~ service " + name + "_once"))
+                    .as("only compose up repeats a completed container of an unchanged project")
                     .isEqualTo(dialect == Dialect.COMPOSE);
 
             String next = project(name, random, 2);

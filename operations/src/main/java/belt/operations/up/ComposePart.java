@@ -94,9 +94,8 @@ public final class ComposePart {
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
-    /// Leaves exited containers as they are.
-    public ComposePart withoutRestarts() {
-        return new ComposePart(file, application.map(Application::withoutRestarts), unnamed);
+    public ComposePart withRestarts(Application.Restarts when) {
+        return new ComposePart(file, application.map(each -> each.withRestarts(when)), unnamed);
     }
 
     /// The files of the key `project`.

@@ -18,6 +18,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.ComposeFiles;
+import belt.operations.applications.deploy.Application.Restarts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
@@ -100,7 +101,9 @@ final class Up implements Command {
                         file,
                         call.has(registryAuth));
         // The versions that saved format 1 did not plan to start exited containers.
-        ComposePart compose = PlanReview.FORMAT.orElse(0L) == 1 ? read.withoutRestarts() : read;
+        ComposePart compose =
+                read.withRestarts(
+                        PlanReview.FORMAT.orElse(0L) == 1 ? Restarts.NEVER : Restarts.WITH_CHANGES);
         for (ClusterFile.Service service : file.services()) {
             if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
                 call.out()

@@ -25,23 +25,31 @@ import java.util.stream.Collectors;
 
 /// The Compose files of a stack or project, converted and validated. Every command that deploys such files gets its steps here.
 public final class Application {
+    /// When the exited containers of a project start again.
+    public enum Restarts {
+        ALWAYS,
+        /// Containers that have completed successfully are not a reason to deploy, so a repeated command has nothing to do.
+        WITH_CHANGES,
+        NEVER
+    }
+
     private final Compose compose;
     private final StackSpec spec;
     private final ImageLogins logins;
     private final StackPlanner planner;
-    private final boolean restartsExited;
+    private final Restarts restarts;
 
     private Application(
             Compose compose,
             StackSpec spec,
             ImageLogins logins,
             StackPlanner planner,
-            boolean restartsExited) {
+            Restarts restarts) {
         this.compose = compose;
         this.spec = spec;
         this.logins = logins;
         this.planner = planner;
-        this.restartsExited = restartsExited;
+        this.restarts = restarts;
     }
 
     /// Needs no cluster.
@@ -77,7 +85,7 @@ public final class Application {
                 spec,
                 logins,
                 new StackPlanner(out, new Images(out, logins, environment.clock())),
-                compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE));
+                Restarts.ALWAYS);
     }
 
     public StackSpec spec() {
@@ -90,12 +98,11 @@ public final class Application {
 
     /// @param pulls replaces the pull policies of the files, by service name
     public Application withPulls(Map<String, PullPolicy> pulls) {
-        return new Application(compose, spec.withPulls(pulls), logins, planner, restartsExited);
+        return new Application(compose, spec.withPulls(pulls), logins, planner, restarts);
     }
 
-    /// Plans a project like a stack, which leaves exited containers as they are.
-    public Application withoutRestarts() {
-        return new Application(compose, spec, logins, planner, false);
+    public Application withRestarts(Restarts when) {
+        return new Application(compose, spec, logins, planner, when);
     }
 
     /// The steps for a cluster that does not exist yet.
@@ -112,7 +119,8 @@ public final class Application {
             StackPlanner.Options options,
             Set<String> recreated)
             throws InterruptedException {
-        if (!restartsExited) {
+        if (restarts == Restarts.NEVER
+                || !compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)) {
             return new ProjectPlan(
                     spec, live, planner.plan(manager, spec, live, options), List.of());
         }
@@ -120,11 +128,18 @@ public final class Application {
                 compose.inactiveServices().stream()
                         .map(key -> ServiceName.of(spec.name(), key))
                         .collect(Collectors.toSet());
-        return ProjectPlan.of(
-                manager,
-                planner,
-                spec,
-                live,
-                new ProjectPlan.Options(recreated, inactive, options));
+        ProjectPlan plan =
+                ProjectPlan.of(
+                        manager,
+                        planner,
+                        spec,
+                        live,
+                        new ProjectPlan.Options(recreated, inactive, options));
+        if (restarts == Restarts.WITH_CHANGES && plan.deploysOnlyCompleted(manager)) {
+            ProjectPlan edits =
+                    withRestarts(Restarts.NEVER).plan(manager, live, options, recreated);
+            return edits.whole().services().findAny().isEmpty() ? edits : plan;
+        }
+        return plan;
     }
 }

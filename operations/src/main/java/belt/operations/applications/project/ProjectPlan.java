@@ -3,6 +3,7 @@ package belt.operations.applications.project;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
+import belt.model.TaskState;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
@@ -88,6 +89,20 @@ public record ProjectPlan(
                         .map(each -> new StackStep.RemoveService(each.id(), each.name()))
                         .toList());
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
+    }
+
+    /// Whether the plan deploys services, and the containers of all of them have exited successfully.
+    public boolean deploysOnlyCompleted(ClusterClient manager) {
+        List<String> names = StackPlan.deployed(whole.steps());
+        List<ServiceSummary> services =
+                live.services().stream()
+                        .filter(each -> names.contains(each.name()) && each.running() == 0)
+                        .toList();
+        return !names.isEmpty()
+                && services.size() == names.size()
+                && services.stream()
+                        .flatMap(each -> DeployedProject.tasks(manager, each))
+                        .allMatch(task -> task.state() == TaskState.COMPLETE);
     }
 
     /// The steps that deploy these services and leave the others as they are.
