@@ -10,10 +10,14 @@ import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.model.ServiceSpec;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +101,19 @@ class ComposeDataTest {
         up(1, "db: {image: '127.0.0.1:5000/db'}");
         assertThat(world.run().err).contains("image.not-pulled");
         assertThat(cluster.api().services().list()).isEmpty();
+    }
+
+    @Test
+    void aPlanRejectsAPortThatTheNodesUse() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "name: shop\nservices: {db: {image: hello, ports: ['2375:80']}}");
+        try (var _ = new ServerSocket(2375, 1, InetAddress.getLoopbackAddress())) {
+            compose(2, "up -d --plan");
+        } catch (BindException _) {
+            Assumptions.abort("another program uses port 2375");
+        }
+        assertThat(world.run().err).contains("service db", "2375/tcp is reserved for the nodes");
     }
 
     @Test

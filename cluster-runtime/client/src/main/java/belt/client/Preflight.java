@@ -9,11 +9,13 @@ import belt.spec.ApiError;
 import belt.spec.check.EngineCheck;
 import belt.spec.check.FileCheck;
 import belt.spec.check.NetworkCheck;
+import belt.spec.check.NodePortCheck;
 import belt.spec.check.ServiceCheck;
 import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,17 @@ public final class Preflight {
             if (stored == null || !EngineCheck.violations(stored).contains(each)) {
                 throw failure(ApiError.badRequest(prefix.apply(each.key()) + each.message()));
             }
+        }
+    }
+
+    /// @param stored null for a new service
+    /// @param reserved is called only for a port that nodes may use themselves
+    public static void checkNodePorts(
+            @Nullable ServiceSpec stored, ServiceSpec wanted, Supplier<List<String>> reserved) {
+        try {
+            NodePortCheck.check(wanted, stored, port -> reserved.get().contains(port + "/tcp"));
+        } catch (ApiError e) {
+            throw failure(e);
         }
     }
 

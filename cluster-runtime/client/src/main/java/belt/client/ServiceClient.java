@@ -80,6 +80,13 @@ public final class ServiceClient {
                 .toList();
     }
 
+    /// The ports that the routing mesh cannot publish, such as `22/tcp`; empty if the leader is too old to report them.
+    public List<String> reservedPorts() {
+        return api.find("/belt/v1/reserved-ports")
+                .map(found -> found.texts("Ports"))
+                .orElse(List.of());
+    }
+
     /// The task limit and its current use; empty if the leader is too old to report them.
     public Optional<TaskBudget> findTaskBudget() {
         return api.find("/belt/v1/task-budget")

@@ -37,6 +37,7 @@ public record ObjectPlan(
         var spec = StackSpec.ofObjects(objects.networks(), objects.services());
         LiveStack live = LiveStack.of(client);
         StackChecks.checkContainers(spec, live);
+        StackChecks.checkNodePorts(spec, live, client.services()::reservedPorts);
         StackPlan stack = StackPlan.of(spec, live, StackPlan.Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, NodeSettings>();
         var changes = new ArrayList<PlannedChange>();

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Finds what the cluster would refuse halfway, before anything is changed.
@@ -49,6 +50,22 @@ public final class StackChecks {
                                 live.service(name).map(ServiceSummary::spec).orElse(null),
                                 spec,
                                 key -> stack.source().place(name, key) + ": "));
+    }
+
+    /// Rejects newly published ports that the nodes use themselves.
+    public static void checkNodePorts(
+            StackSpec stack, LiveStack live, Supplier<List<String>> reserved) {
+        for (ServiceSpec spec : stack.services().values()) {
+            ServiceSpec stored = live.service(spec.name()).map(ServiceSummary::spec).orElse(null);
+            try {
+                Preflight.checkNodePorts(stored, spec, reserved);
+            } catch (BeltException.InvalidInput e) {
+                throw new BeltException.InvalidInput(
+                        e.code(),
+                        stack.source().place(spec.name(), "ports") + ": " + e.getMessage(),
+                        e);
+            }
+        }
     }
 
     /// Runs a check, and adds a place in a file to the message of its failure.

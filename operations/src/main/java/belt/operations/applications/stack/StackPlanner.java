@@ -59,6 +59,7 @@ public final class StackPlanner {
         // before registries are queried, which can take long
         StackChecks.check(stack, live, options.leftovers());
         StackChecks.checkContainers(stack, all);
+        StackChecks.checkNodePorts(stack.mergedWith(all), all, manager.services()::reservedPorts);
         ClaimPlan claims =
                 claims(
                         stack,

@@ -1,54 +1,34 @@
 package belt.http.swarm.service;
 
-import belt.model.PortConfig;
-import belt.model.Protocol;
-import belt.model.PublishMode;
+import belt.http.server.Exchange;
 import belt.model.ServiceSpec;
-import belt.spec.Rpc;
+import belt.spec.check.NodePortCheck;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Ports that every node needs itself: those of sshd, the engine and beltd. The routing mesh would find them in use on
-/// every node, and the service would run but never be reachable. In host mode the engine rejects them itself.
+/// Finds the ports of {@link NodePortCheck} that this node listens on.
 final class NodePorts {
-    private static final Set<Integer> OWN = Set.of(22, 2375, 2376, 2377, 2378);
     private static final List<Path> TABLES =
             List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final String LISTENS = "0A";
 
     private NodePorts() {}
 
-    /// Rejects such ports newly published by a spec, if this node uses the port: sshd may listen elsewhere.
-    ///
-    /// @param before the service's previous spec; null for a new one
-    /// @throws belt.spec.ApiError 400
     static void check(ServiceSpec spec, @Nullable ServiceSpec before) {
-        check(spec, before, NodePorts::isTaken);
+        NodePortCheck.check(spec, before, NodePorts::isTaken);
     }
 
-    static void check(ServiceSpec spec, @Nullable ServiceSpec before, IntPredicate taken) {
-        List<PortConfig> old = before == null ? List.of() : ports(before);
-        for (PortConfig port : ports(spec)) {
-            if (port.mode() == PublishMode.INGRESS
-                    && port.protocol() == Protocol.TCP
-                    && OWN.contains(port.published())
-                    && !old.contains(port)
-                    && taken.test(port.published())) {
-                throw Rpc.invalidArgument(
-                        "EndpointSpec: port "
-                                + port.published()
-                                + "/tcp is reserved for the nodes");
-            }
-        }
-    }
-
-    private static List<PortConfig> ports(ServiceSpec spec) {
-        return spec.endpoint() == null ? List.of() : spec.endpoint().ports();
+    static void list(Exchange exchange) {
+        List<String> ports =
+                NodePortCheck.PORTS.stream()
+                        .filter(NodePorts::isTaken)
+                        .map(port -> port + "/tcp")
+                        .toList();
+        exchange.json(200, json -> json.object(o -> o.array("Ports", ports, JsonWriter::value)));
     }
 
     private static boolean isTaken(int port) {

@@ -68,6 +68,11 @@ public final class ServicesApi {
                 .on(
                         Permission.READ,
                         "GET",
+                        "/belt/v1/reserved-ports",
+                        gate.onLeader((exchange, _, _) -> NodePorts.list(exchange)))
+                .on(
+                        Permission.READ,
+                        "GET",
                         "/belt/v1/container-features",
                         gate.onLeader((exchange, _, _) -> features(exchange)));
     }

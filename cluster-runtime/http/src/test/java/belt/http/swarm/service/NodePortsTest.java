@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.http.json.JsonBodies;
 import belt.model.ServiceSpec;
 import belt.spec.ApiError;
+import belt.spec.check.NodePortCheck;
 import belt.spec.json.ServiceSpecJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,23 +26,24 @@ class NodePortsTest {
     @Test
     void whatEveryNodeListensOnIsRefused() {
         for (int port : List.of(22, 2376, 2377)) {
-            assertThatThrownBy(() -> NodePorts.check(publishing(port, "ingress"), null, _ -> true))
+            assertThatThrownBy(
+                            () -> NodePortCheck.check(publishing(port, "ingress"), null, _ -> true))
                     .isInstanceOf(ApiError.class)
                     .hasMessageEndingWith("port " + port + "/tcp is reserved for the nodes");
         }
-        NodePorts.check(publishing(8080, "ingress"), null, _ -> true);
+        NodePortCheck.check(publishing(8080, "ingress"), null, _ -> true);
     }
 
     @Test
     void whereSshdIsElsewhereItsPortIsFree() {
-        NodePorts.check(publishing(22, "ingress"), null, _ -> false);
-        NodePorts.check(publishing(22, "host"), null, _ -> true); // the engine reports it
+        NodePortCheck.check(publishing(22, "ingress"), null, _ -> false);
+        NodePortCheck.check(publishing(22, "host"), null, _ -> true); // the engine reports it
     }
 
     @Test
     void aServiceThatHasThePortKeepsIt() {
         ServiceSpec before = publishing(22, "ingress");
-        NodePorts.check(publishing(22, "ingress"), before, _ -> true);
+        NodePortCheck.check(publishing(22, "ingress"), before, _ -> true);
     }
 
     @Test
