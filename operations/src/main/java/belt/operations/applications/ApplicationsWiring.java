@@ -66,11 +66,13 @@ public final class ApplicationsWiring {
         return deployer(ImageLogins.NONE);
     }
 
-    public DeploymentPorts deploymentPorts() throws InterruptedException {
+    public DeploymentPorts deploymentPorts(DeploymentPorts.Request request)
+            throws InterruptedException {
         return new DeploymentPorts(
                 new PortRules(new MachinesWiring(context).keptRules(), context.out()),
                 () -> PortRules.published(access.apis().recentManager().services().list()),
-                FolderRole.findRestricted(context.cluster()).isEmpty());
+                FolderRole.findRestricted(context.cluster()).isEmpty(),
+                request);
     }
 
     public DeploymentWait deploymentWait() {

@@ -14,7 +14,10 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.FirewallWorld;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
+import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Exclusive;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.Access;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,20 +164,99 @@ class FileRulesTest {
         assertThat(rules.ports(live)).isEmpty();
     }
 
-    /// Deploys the service `shop_web` without the cluster file.
-    private void deploy(boolean admin, boolean consent, String... ports)
+    private static DeploymentPorts.Request request(
+            boolean rollback, boolean consent, String... ports) {
+        return new DeploymentPorts.Request(
+                Map.of("shop_web", Stream.of(ports).map(PublishedPort::parse).toList()),
+                Set.of(),
+                Set.of("shop_web"),
+                rollback,
+                consent);
+    }
+
+    private DeploymentPorts ports(boolean admin, DeploymentPorts.Request request)
             throws InterruptedException {
         world.said.clear();
-        var deployment =
-                new DeploymentPorts(
-                        new PortRules(new MachinesWiring(world.context).keptRules(), world),
-                        () -> Map.copyOf(deployed),
-                        admin);
-        deployed.put("shop_web", Stream.of(ports).map(PublishedPort::parse).toList());
-        deployment.update(
-                Set.of("shop_web"),
-                (_, closed, _) -> consent ? closed : List.of(),
-                Exclusive.Section::run);
+        return new DeploymentPorts(
+                new PortRules(new MachinesWiring(world.context).keptRules(), world),
+                () -> Map.copyOf(deployed),
+                admin,
+                request);
+    }
+
+    /// Runs everything that precedes the first step. Risks are reported instead of being asked.
+    ///
+    /// @return the plan's lines
+    private List<String> prepare(DeploymentPorts ports) throws InterruptedException {
+        List<String> plan = PlannedChange.lines(ports.plan());
+        ports.confirm(
+                new Risks(Access.READ_ONLY, world, world.context.prompt()),
+                DeploymentPorts.Question.NONE);
+        ports.closeAbandoned(Exclusive.Section::run);
+        return plan;
+    }
+
+    /// Deploys the service `shop_web` without the cluster file.
+    private List<String> deploy(boolean admin, boolean consent, String... published)
+            throws InterruptedException {
+        DeploymentPorts.Request request = request(false, consent, published);
+        DeploymentPorts ports = ports(admin, request);
+        List<String> plan = prepare(ports);
+        deployed.putAll(request.published());
+        ports.update(DeploymentPorts.Question.NONE, Exclusive.Section::run);
+        return plan;
+    }
+
+    @Test
+    void plansListTheFirewallChanges() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        deploy(true, true, "8080:80");
+
+        assertThat(deploy(true, true, "8090:80"))
+                .containsExactly(
+                        "~ firewall aws  open 8090/tcp to everybody; close 8080/tcp to everybody");
+        assertThat(world.said).isEmpty();
+        assertThat(deploy(true, true, "8090:80")).isEmpty();
+        var removal =
+                new DeploymentPorts.Request(Map.of(), Set.of("shop_web"), Set.of(), false, false);
+        assertThat(prepare(ports(true, removal)))
+                .containsExactly("- firewall aws  close 8090/tcp to everybody");
+        assertThat(world.ec2Rules(EAST))
+                .contains("tcp 8090 from ::/0")
+                .doesNotContain("tcp 8080 from ::/0");
+    }
+
+    @Test
+    void theRuleOfARemovedServiceIsNotInheritedWithoutConsent() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        List<String> before = world.ec2Rules(EAST);
+        deploy(true, true, "8081:80");
+        deployed.clear();
+
+        assertThat(prepare(ports(true, request(false, true, "8081:80")))).isEmpty();
+        assertThat(prepare(ports(false, request(false, false, "8081:80")))).isEmpty();
+        assertThat(world.said).singleElement().asString().contains("risk expose", "8081/tcp");
+
+        assertThat(prepare(ports(true, request(false, false, "8081:80"))))
+                .containsExactly("- firewall aws  close 8081/tcp to everybody");
+        assertThat(world.said).singleElement().asString().contains("is closed for 8081/tcp;");
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
+    }
+
+    @Test
+    void aRollbackNeedsConsentOnlyToReplaceAnOpenPort() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        deploy(true, false, "8090:80");
+        assertThat(prepare(ports(true, request(true, false, "8080:80")))).isEmpty();
+        assertThat(world.said).singleElement().asString().contains("is closed for 8080/tcp;");
+
+        deploy(true, true, "8090:80");
+        List<String> before = world.ec2Rules(EAST);
+        assertThat(prepare(ports(true, request(true, false, "8080:80"))))
+                .containsExactly(
+                        "~ firewall aws  open 8080/tcp to everybody; close 8090/tcp to everybody");
+        assertThat(world.said).singleElement().asString().contains("risk expose", "8080/tcp");
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
     }
 
     @Test

@@ -11,6 +11,7 @@ import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectVolumes;
+import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
@@ -70,6 +71,8 @@ final class ComposeDown implements Command {
         List<VolumeDeletion.Target> targets =
                 call.has(volumes) ? findVolumes(call, deletion, removal) : List.of();
         var changes = new ArrayList<>(removal.plan().planned());
+        DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
+        changes.addAll(ports.plan());
         targets.forEach(each ->
                 changes.add(
                         PlannedChange.remove(
@@ -110,7 +113,7 @@ final class ComposeDown implements Command {
                     }
                 })
                 .run(() -> {
-                    DeployRun.remove(call, removal.plan());
+                    DeployRun.remove(call, removal.plan(), ports);
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }

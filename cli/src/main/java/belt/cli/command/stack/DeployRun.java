@@ -3,6 +3,7 @@ package belt.cli.command.stack;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
+import belt.cli.command.PlanReview;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
 import belt.operations.Progress;
@@ -17,10 +18,11 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Exclusive;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.PortRange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
@@ -29,6 +31,7 @@ public final class DeployRun {
     private final StackSpec stack;
     private final StackPlan plan;
     private final ImageLogins logins;
+    private final List<PlannedChange> changes = new ArrayList<>();
     private boolean openedPorts;
 
     /// @param stack the objects that the plan was made for
@@ -55,19 +58,25 @@ public final class DeployRun {
         Deployment deployment =
                 applications.deployer(logins).check(plan, stack.services().values());
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
-        DeploymentPorts ports = applications.deploymentPorts();
-        Set<String> services = stack.services().keySet();
+        // A plan in the first format lists no firewall changes, so it opens no ports.
+        boolean accepted = call.prompt().accepts(Risk.EXPOSE) && PlanReview.FORMAT.orElse(0L) != 1;
+        DeploymentPorts ports =
+                applications.deploymentPorts(
+                        DeploymentPorts.Request.of(plan, stack.services().keySet(), accepted));
+        changes.addAll(plan.planned());
+        changes.addAll(ports.plan());
         Execution execution =
-                Execution.of(call, plan.planned())
+                Execution.of(call, changes)
                         .namingCluster()
                         .binding(plan.inputs())
                         .showing(call.out()::announce)
-                        .noting(() -> ports.preview(plan, services))
                         .checking(deployment::prepare)
-                        .guarded(guard, RelocationGuard::confirmUpdate);
+                        .guarded(guard, RelocationGuard::confirmUpdate)
+                        .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
         return questions
                 .apply(execution)
                 .exit(() -> {
+                    ports.closeAbandoned(lock(call));
                     // A rollback is short, and finishes its current step after Ctrl-C.
                     try (var _ =
                             plan.isRollback()
@@ -76,23 +85,19 @@ public final class DeployRun {
                                     : null) {
                         deployment.execute(plan, guard.relocation().reassignments());
                     }
-                    openedPorts = ports.update(services, this::consent, lock(call));
+                    openedPorts = ports.update(this::askToOpen, lock(call));
                     return afterwards.run();
                 });
     }
 
-    /// `-y` is not consent. A port that the operator has left closed causes no further question, and no rollback opens it.
-    private List<PortRange> consent(
-            String provider, List<PortRange> closed, List<PortRange> added) {
-        if (call.prompt().accepts(Risk.EXPOSE)) {
-            return plan.isRollback() ? added : closed;
-        }
+    /// `-y` is not consent.
+    private boolean askToOpen(String provider, List<PortRange> added) {
         boolean asks =
-                !added.isEmpty() && !call.prompt().yes() && call.io().terminals().interactive();
+                !call.planning() && !call.prompt().yes() && call.io().terminals().interactive();
         String question =
                 "Open %s to the internet in the firewall at %s?"
                         .formatted(DeploymentPorts.text(added), provider);
-        return asks && call.prompt().ask(question) ? added : List.of();
+        return asks && call.prompt().ask(question);
     }
 
     private static Exclusive lock(Call call) {
@@ -100,11 +105,18 @@ public final class DeployRun {
                 call, ClusterContext.lazy(call.invocation(), call.cluster()), call.spec().name());
     }
 
+    /// The firewall changes for these removals.
+    public static DeploymentPorts portsOfRemoval(Call call, List<StackPlan> plans)
+            throws InterruptedException {
+        return new ApplicationsWiring(call.invocation())
+                .deploymentPorts(DeploymentPorts.Request.removal(plans));
+    }
+
     /// Executes a confirmed removal, and closes the ports that were opened for the stack.
-    public static void remove(Call call, StackPlan plan) throws InterruptedException {
-        var applications = new ApplicationsWiring(call.invocation());
-        applications.deployer().deploy(plan);
-        applications.deploymentPorts().update(Set.of(), DeploymentPorts.Consent.NONE, lock(call));
+    public static void remove(Call call, StackPlan plan, DeploymentPorts ports)
+            throws InterruptedException {
+        new ApplicationsWiring(call.invocation()).deployer().deploy(plan);
+        ports.update(DeploymentPorts.Question.NONE, lock(call));
     }
 
     /// Shows the progress of these services. Ctrl-C ends the wait, and the cluster continues.
@@ -130,9 +142,11 @@ public final class DeployRun {
             throws InterruptedException {
         await(call, plan, services, until);
         if (call.out().structured()) {
-            plan.planned().forEach(call.out()::plan);
+            changes.forEach(call.out()::plan);
             call.out().expectResults();
-        } else if (!plan.changes() && !openedPorts) {
+        } else if (!plan.changes()
+                && changes.stream().noneMatch(PlannedChange::changes)
+                && !openedPorts) {
             call.out().line("nothing to do");
         }
         if (until != DeploymentWait.Until.ACCEPTED) {

@@ -8,6 +8,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
 import belt.operations.applications.stack.StackPlan;
@@ -40,12 +41,16 @@ final class StackRm implements Command {
             }
             plans.add(StackPlan.removal(name, own));
         }
-        return Execution.of(call, plans.stream().flatMap(plan -> plan.planned().stream()).toList())
+        DeploymentPorts ports = DeployRun.portsOfRemoval(call, plans);
+        var changes =
+                new ArrayList<>(plans.stream().flatMap(plan -> plan.planned().stream()).toList());
+        changes.addAll(ports.plan());
+        return Execution.of(call, changes)
                 .namingCluster()
                 .showing(call.out()::announce)
                 .run(() -> {
                     for (StackPlan plan : plans) {
-                        DeployRun.remove(call, plan);
+                        DeployRun.remove(call, plan, ports);
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }

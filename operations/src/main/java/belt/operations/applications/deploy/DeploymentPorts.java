@@ -7,26 +7,72 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Exclusive;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.FirewallRule;
 import belt.provider.PortRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Updates cloud firewalls for a deployment without a cluster file. It opens ports only with consent, and reports those that stay closed.
-/// Create it before the first step, so that it can tell which ports are new.
+/// Used once: call `plan`, `confirm` and `closeAbandoned` before the first step, and `update` after the last.
 public final class DeploymentPorts {
     @FunctionalInterface
-    public interface Consent {
-        Consent NONE = (_, _, _) -> List.of();
+    public interface Question {
+        Question NONE = (_, _) -> false;
 
-        /// @param added the closed ports that were not published before this deployment
-        /// @return the ports to open to the internet
-        List<PortRange> choose(String provider, List<PortRange> closed, List<PortRange> added);
+        /// Whether the operator agrees to open these ports to the internet.
+        boolean ask(String provider, List<PortRange> ports);
     }
+
+    /// @param published the public ports of the services that the steps create or update
+    /// @param removed the services that the steps remove
+    /// @param services the services whose ports may be opened
+    /// @param accepted whether the operator has agreed in advance to open them
+    public record Request(
+            Map<String, List<PublishedPort>> published,
+            Set<String> removed,
+            Set<String> services,
+            boolean rollback,
+            boolean accepted) {
+        public static Request of(StackPlan plan, Set<String> services, boolean accepted) {
+            var published = new TreeMap<String, List<PublishedPort>>();
+            plan.services()
+                    .forEach(spec -> published.put(spec.name(), StackSpec.publicPorts(spec)));
+            return new Request(published, plan.removed(), services, plan.isRollback(), accepted);
+        }
+
+        public static Request removal(List<StackPlan> plans) {
+            Set<String> removed =
+                    plans.stream()
+                            .flatMap(plan -> plan.removed().stream())
+                            .collect(Collectors.toSet());
+            return new Request(Map.of(), removed, Set.of(), false, false);
+        }
+    }
+
+    /// The plan for one provider.
+    ///
+    /// @param closed the ports that need consent, including the inherited ones
+    /// @param inherited the new ports that are still open for a removed service
+    /// @param required the ports without which the deployment does not start
+    /// @param agreed the ports to open; grows with the operator's answers
+    private record Firewall(
+            String provider,
+            List<PortRange> closed,
+            List<PortRange> inherited,
+            List<PortRange> required,
+            List<PortRange> agreed,
+            Optional<RuleChange> change) {}
 
     /// Reads the public ports of all services, by service name.
     @FunctionalInterface
@@ -40,9 +86,12 @@ public final class DeploymentPorts {
     private final boolean admin;
     private final Set<String> providers;
     private final Map<String, List<PublishedPort>> before;
+    private final Map<String, List<PublishedPort>> expected;
+    private final Request request;
+    private final List<Firewall> firewalls = new ArrayList<>();
 
     /// @param admin whether the operator's role may change firewalls
-    public DeploymentPorts(PortRules rules, LivePorts live, boolean admin)
+    public DeploymentPorts(PortRules rules, LivePorts live, boolean admin, Request request)
             throws InterruptedException {
         this.rules = rules;
         this.out = rules.out();
@@ -50,6 +99,14 @@ public final class DeploymentPorts {
         this.admin = admin;
         this.providers = providers(rules);
         this.before = providers.isEmpty() ? Map.of() : live.read();
+        this.request = request;
+        this.expected = new TreeMap<>(before);
+        expected.keySet().removeAll(request.removed());
+        request.published()
+                .forEach((name, ports) ->
+                        expected.put(
+                                name,
+                                PortRules.numbered(ports, before.getOrDefault(name, List.of()))));
     }
 
     /// A deployment does not depend on the providers, whose programs a pipeline may lack.
@@ -62,79 +119,181 @@ public final class DeploymentPorts {
         }
     }
 
-    /// Reports the closed ports for a dry run.
-    public void preview(StackPlan plan, Set<String> services) throws InterruptedException {
-        var after = new TreeMap<>(before);
-        plan.services()
-                .forEach(spec ->
-                        after.put(
-                                spec.name(),
-                                PortRules.numbered(
-                                        StackSpec.publicPorts(spec),
-                                        before.getOrDefault(spec.name(), List.of()))));
+    /// The firewall changes that the deployment makes unless the operator agrees to more at a prompt.
+    public List<PlannedChange> plan() throws InterruptedException {
+        var changes = new ArrayList<PlannedChange>();
         for (String provider : providers) {
-            warnOfClosed(provider, closed(provider, after, services));
+            Firewall firewall = plan(provider);
+            firewalls.add(firewall);
+            firewall.change()
+                    .filter(change -> !change.isEmpty())
+                    .ifPresent(change -> changes.add(change.planned()));
+            if (admin && request.accepted() && !unchosen().isEmpty()) {
+                changes.add(
+                        PlannedChange.create(
+                                "firewall",
+                                provider,
+                                Phrase.of(
+                                        "firewall.chosen-ports",
+                                        "open the ports that the cluster chooses for {0} to everybody",
+                                        unchosen())));
+            }
+        }
+        return changes;
+    }
+
+    private Firewall plan(String provider) throws InterruptedException {
+        List<PortRange> own = own(provider, expected);
+        List<PortRange> inherited = rules.openedByDeployment(provider, onlyNew(own));
+        List<PortRange> closed =
+                Stream.concat(closed(provider, own).stream(), inherited.stream())
+                        .distinct()
+                        .toList();
+        // Closing the current port without opening the earlier one would make the application
+        // unreachable.
+        boolean replacesPort =
+                request.rollback()
+                        && !rules.openedByDeployment(provider, without(all(before), all(expected)))
+                                .isEmpty();
+        // Only an admin can close an inherited port.
+        List<PortRange> required = !admin ? inherited : replacesPort ? onlyNew(closed) : List.of();
+        List<PortRange> agreed =
+                !request.accepted() ? required : request.rollback() ? onlyNew(closed) : closed;
+        List<FirewallRule> wanted =
+                rules.afterDeployment(provider, without(all(expected), inherited), agreed);
+        Optional<RuleChange> change = Optional.empty();
+        if ((admin && !agreed.isEmpty())
+                || hasUnusedRules(provider, without(all(expected), inherited))) {
+            try {
+                change = Optional.of(rules.kept().plan(provider, Purpose.PUBLISHED, wanted));
+            } catch (BeltException e) {
+                warnOfUnused(provider, e);
+            }
+        }
+        return new Firewall(provider, closed, inherited, required, new ArrayList<>(agreed), change);
+    }
+
+    /// Asks for consent and names the ports that stay closed. A port that the operator has left closed before causes no question.
+    public void confirm(Risks risks, Question question) {
+        for (Firewall firewall : firewalls) {
+            if (!request.accepted() && !firewall.required().isEmpty()) {
+                String ports = text(firewall.required()) + " at " + firewall.provider();
+                risks.accept(
+                        admin
+                                ? "the rollback closes a public port, and opens "
+                                        + ports
+                                        + " to the internet instead"
+                                : "the rule of a removed service leaves "
+                                        + ports
+                                        + " open to the internet",
+                        Risk.EXPOSE);
+            }
+            offer(firewall, firewall.closed(), question);
+        }
+    }
+
+    private void offer(Firewall firewall, List<PortRange> closed, Question question) {
+        List<PortRange> added = onlyNew(without(closed, firewall.agreed()));
+        if (!added.isEmpty() && (request.accepted() || question.ask(firewall.provider(), added))) {
+            firewall.agreed().addAll(added);
+        }
+        warnOfClosed(firewall.provider(), without(closed, firewall.agreed()));
+    }
+
+    /// Closes the ports of removed services before a new service could be exposed through them.
+    public void closeAbandoned(Exclusive lock) throws InterruptedException {
+        for (Firewall firewall : firewalls) {
+            boolean mayInherit =
+                    !firewall.agreed().containsAll(firewall.inherited())
+                            || (!request.accepted() && !unchosen().isEmpty());
+            if (mayInherit && hasUnusedRules(firewall.provider(), all(before))) {
+                lock.run(() -> apply(firewall, List.of()));
+            }
         }
     }
 
     /// Runs after the steps, so that a rejected deployment opens nothing. Also closes the ports that earlier deployments opened and that no
     /// service publishes anymore.
     ///
-    /// @param services the names of the services whose ports may be opened
+    /// @param question for the ports that the cluster has chosen
     /// @return whether a port was opened
-    public boolean update(Set<String> services, Consent consent, Exclusive lock)
-            throws InterruptedException {
+    public boolean update(Question question, Exclusive lock) throws InterruptedException {
         boolean anyOpened = false;
-        for (String provider : providers) {
+        for (Firewall firewall : firewalls) {
+            String provider = firewall.provider();
             Map<String, List<PublishedPort>> after = live.read();
-            List<PortRange> closed = closed(provider, after, services);
-            List<PortRange> opened = consent.choose(provider, closed, onlyNew(closed));
-            warnOfClosed(provider, closed.stream().filter(port -> !opened.contains(port)).toList());
-            if (!opened.isEmpty()) {
-                lock.run(() -> apply(provider, opened));
+            offer(
+                    firewall,
+                    closed(provider, without(own(provider, after), all(expected))),
+                    question);
+            if (admin && !firewall.agreed().isEmpty()) {
+                lock.run(() -> apply(firewall, firewall.agreed()));
                 anyOpened = true;
-            } else if (admin
-                    && rules.hasDeploymentRules(provider)
-                    && !rules.kept()
-                            .isSet(
-                                    provider,
-                                    Purpose.PUBLISHED,
-                                    rules.afterDeployment(provider, after, List.of()))) {
+            } else if (hasUnusedRules(provider, all(after))) {
                 try {
-                    lock.run(() -> apply(provider, List.of()));
+                    lock.run(() -> apply(firewall, List.of()));
                 } catch (BeltException e) {
-                    out.warn(
-                            "unused ports stay open at %s until the next deployment: %s"
-                                    .formatted(provider, e.getMessage()));
+                    warnOfUnused(provider, e);
                 }
             }
         }
         return anyOpened;
     }
 
-    /// Reads the services again, because another deployment may have held the lock.
-    private void apply(String provider, List<PortRange> opened) throws InterruptedException {
+    /// Reads the services again, because another deployment may have held the lock. Prints a change that the plan did not list.
+    private void apply(Firewall firewall, List<PortRange> opened) throws InterruptedException {
+        String provider = firewall.provider();
         RuleChange change =
                 rules.kept()
                         .set(
                                 provider,
                                 Purpose.PUBLISHED,
-                                rules.afterDeployment(provider, live.read(), opened));
-        if (!change.isEmpty()) {
+                                rules.afterDeployment(provider, all(live.read()), opened));
+        boolean listed =
+                firewall.change()
+                        .filter(planned ->
+                                planned.added().containsAll(change.added())
+                                        && planned.removed().containsAll(change.removed()))
+                        .isPresent();
+        if (!change.isEmpty() && !listed) {
             out.say(change.planned().line());
         }
     }
 
+    private boolean hasUnusedRules(String provider, List<PortRange> used) {
+        return admin
+                && rules.hasDeploymentRules(provider)
+                && !rules.kept()
+                        .isSet(
+                                provider,
+                                Purpose.PUBLISHED,
+                                rules.afterDeployment(provider, used, List.of()));
+    }
+
+    private List<PortRange> own(String provider, Map<String, List<PublishedPort>> services) {
+        var own = new TreeMap<>(services);
+        own.keySet().retainAll(request.services());
+        return rules.openable(provider, own);
+    }
+
+    /// The services with a port that the cluster has yet to choose.
+    private List<String> unchosen() {
+        return expected.entrySet().stream()
+                .filter(service -> request.services().contains(service.getKey()))
+                .filter(service ->
+                        service.getValue().stream()
+                                .anyMatch(port -> !port.host() && port.published() == 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /// The ports that are known to be closed. If the firewall cannot be read, this warns about the new ports instead.
-    private List<PortRange> closed(
-            String provider, Map<String, List<PublishedPort>> all, Set<String> services)
+    private List<PortRange> closed(String provider, List<PortRange> own)
             throws InterruptedException {
-        var own = new TreeMap<>(all);
-        own.keySet().retainAll(services);
         List<FirewallRule> recorded = rules.kept().recorded(provider, Purpose.PUBLISHED);
         List<PortRange> ports =
                 PortRules.closed(
-                        rules.openable(provider, own),
+                        own,
                         rules.kept().isSet(provider, Purpose.PUBLISHED, recorded)
                                 ? recorded
                                 : List.of());
@@ -164,9 +323,23 @@ public final class DeploymentPorts {
         }
     }
 
+    private void warnOfUnused(String provider, BeltException cause) {
+        out.warnOnce(
+                "unused ports stay open at %s until the next deployment: %s"
+                        .formatted(provider, cause.getMessage()));
+    }
+
     private List<PortRange> onlyNew(List<PortRange> ports) {
-        Set<PortRange> known = PortRules.ranges(before.values()).collect(Collectors.toSet());
-        return ports.stream().filter(port -> !known.contains(port)).toList();
+        return without(ports, all(before));
+    }
+
+    private static List<PortRange> all(Map<String, List<PublishedPort>> services) {
+        return PortRules.ranges(services.values()).toList();
+    }
+
+    private static List<PortRange> without(List<PortRange> ports, List<PortRange> others) {
+        Set<PortRange> excluded = Set.copyOf(others);
+        return ports.stream().filter(port -> !excluded.contains(port)).toList();
     }
 
     public static String text(List<PortRange> ports) {

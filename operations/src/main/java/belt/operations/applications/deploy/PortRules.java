@@ -65,20 +65,24 @@ public record PortRules(KeptRules kept, Reporter out) {
             String provider,
             Map<String, List<PublishedPort>> own,
             Map<String, List<PublishedPort>> others) {
-        return rules(PortRange.joined(openable(provider, own)), stillPublished(provider, others));
+        return rules(
+                PortRange.joined(openable(provider, own)),
+                openedByDeployment(provider, ranges(others.values()).toList()).stream());
     }
 
     /// The rules after a deployment without the cluster file.
     ///
-    /// @param all the ports of all services
+    /// @param used the ports that keep their rules
     /// @param opened the ports that the operator has agreed to open
     List<FirewallRule> afterDeployment(
-            String provider, Map<String, List<PublishedPort>> all, List<PortRange> opened) {
+            String provider, List<PortRange> used, List<PortRange> opened) {
         var rules =
                 new ArrayList<>(
                         rules(
                                 recorded(provider, false),
-                                Stream.concat(stillPublished(provider, all), opened.stream())));
+                                Stream.concat(
+                                        openedByDeployment(provider, used).stream(),
+                                        opened.stream())));
         kept.recorded(provider, Purpose.PUBLISHED).stream()
                 .filter(rule -> rule.from() instanceof FirewallRule.Source.Cluster)
                 .forEach(rules::add);
@@ -88,6 +92,12 @@ public record PortRules(KeptRules kept, Reporter out) {
     /// Whether a port was opened without the cluster file.
     public boolean hasDeploymentRules(String provider) {
         return !recorded(provider, true).isEmpty();
+    }
+
+    /// Those of the ports that were opened without the cluster file.
+    List<PortRange> openedByDeployment(String provider, List<PortRange> ports) {
+        List<PortRange> open = recorded(provider, true);
+        return ports.stream().filter(port -> covers(open, port)).toList();
     }
 
     /// Excludes the ports of sshd and beltd, because their rules would expose those daemons.
@@ -127,12 +137,6 @@ public record PortRules(KeptRules kept, Reporter out) {
                         ClusterRules.published(further, OF_DEPLOYMENT).stream())
                 .distinct()
                 .toList();
-    }
-
-    private Stream<PortRange> stillPublished(
-            String provider, Map<String, List<PublishedPort>> services) {
-        List<PortRange> open = recorded(provider, true);
-        return ranges(services.values()).filter(port -> covers(open, port));
     }
 
     private List<PortRange> recorded(String provider, boolean ofDeployment) {
