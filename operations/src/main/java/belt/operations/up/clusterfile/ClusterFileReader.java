@@ -172,7 +172,7 @@ public final class ClusterFileReader {
 
     /// Paths are relative to the file. `compose` is the former name of the key.
     private static List<String> stack(String label, Map<String, YamlNode> top) {
-        return Stream.ofNullable(top.getOrDefault("stack", top.get("compose")))
+        return Optional.ofNullable(top.getOrDefault("stack", top.get("compose"))).stream()
                 .flatMap(files -> files.elements().stream())
                 .map(each -> each.read(text -> sibling(label, text)))
                 .toList();
