@@ -65,7 +65,7 @@ class BrokenAnswerTest {
             assertThat(node.requests())
                     .containsExactly(
                             "GET /nodes/n1",
-                            "POST /nodes/n1/update?version=1 {\"Role\":\"worker\"}");
+                            "POST /nodes/n1/update?version=1 {\"Role\":\"worker\",\"BeltComplete\":true}");
         }
     }
 
