@@ -13,7 +13,7 @@ import belt.core.ShellWords;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.StackStep;
+import belt.operations.applications.stack.NetworkStep;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.spec.json.SpecCodec;
 import java.util.List;
@@ -83,7 +83,7 @@ final class NetworkCreate implements Command {
                         ranges,
                         "");
         Preflight.check(spec);
-        return Execution.of(call, new StackStep.CreateNetwork(spec).planned())
+        return Execution.of(call, new NetworkStep.CreateNetwork(spec).planned())
                 .binding(SpecCodec.NETWORK.toJson(spec))
                 .run(() -> {
                     Apis apis = call.apis();

@@ -6,6 +6,7 @@ import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.ClaimPlan;
+import belt.operations.applications.stack.ClaimStep;
 import belt.operations.applications.stack.StackStep;
 import java.util.List;
 
@@ -21,7 +22,7 @@ final class ClaimNotes {
         for (StackStep step : plan.steps()) {
             if (call.planning()) {
                 call.out().plan(step.planned());
-            } else if (step instanceof StackStep.StopFirst order) {
+            } else if (step instanceof ClaimStep.StopFirst order) {
                 call.out()
                         .warn(
                                 "updates use "

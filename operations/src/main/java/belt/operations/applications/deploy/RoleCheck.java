@@ -5,6 +5,8 @@ import belt.core.BeltException;
 import belt.model.HostAccess;
 import belt.model.ServiceSpec;
 import belt.model.state.ReservedNames;
+import belt.operations.applications.stack.FileStep;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackStep;
 import java.util.ArrayList;
@@ -23,9 +25,9 @@ final class RoleCheck {
         var updated = new HashSet<String>();
         for (StackStep step : plan.steps()) {
             switch (step) {
-                case StackStep.UpdateService update -> updated.add(update.id());
-                case StackStep.RerunJob rerun -> specs.add(rerun.job().spec());
-                case StackStep.CreateFile(var file)
+                case ServiceStep.UpdateService update -> updated.add(update.id());
+                case ServiceStep.RerunJob rerun -> specs.add(rerun.job().spec());
+                case FileStep.CreateFile(var file)
                         when ReservedNames.includeFile(file.name(), file.labels()) ->
                         reserved.add(file.name());
                 default -> {}

@@ -10,11 +10,11 @@ import belt.operations.access.operator.MonitorCertificate;
 import belt.operations.access.operator.OperatorRegistry;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.stack.FileStep;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
@@ -127,7 +127,7 @@ public final class MonitorStack {
         var steps = new ArrayList<>(plan.steps());
         live.of(NAME).files().stream()
                 .filter(file -> wanted.findFile(file.spec().kind(), file.name()).isEmpty())
-                .map(StackStep.RemoveFile::new)
+                .map(FileStep.RemoveFile::new)
                 .forEach(steps::add);
         return new StackPlan(NAME, steps);
     }

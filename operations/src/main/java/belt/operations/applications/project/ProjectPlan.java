@@ -5,7 +5,12 @@ import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.ClaimStep;
+import belt.operations.applications.stack.FileStep;
+import belt.operations.applications.stack.ImageStep;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ReleaseStep;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
@@ -79,14 +84,14 @@ public record ProjectPlan(
         // after the builds and the saved release, so that a failed build changes nothing
         int position = 0;
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i) instanceof StackStep.RecordRelease) {
+            if (steps.get(i) instanceof ReleaseStep.RecordRelease) {
                 position = i + 1;
             }
         }
         steps.addAll(
                 position,
                 removed.stream()
-                        .map(each -> new StackStep.RemoveService(each.id(), each.name()))
+                        .map(each -> new ServiceStep.RemoveService(each.id(), each.name()))
                         .toList());
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
     }
@@ -121,7 +126,7 @@ public record ProjectPlan(
         var steps = new ArrayList<>(steps(deployed, built));
         for (Dependency each : dependencies ? spec.dependencies(service) : List.<Dependency>of()) {
             steps.add(
-                    new StackStep.Await(
+                    new ServiceStep.Await(
                             each,
                             StackPlan.deployed(steps).contains(each.service()),
                             List.of(oneOff.name())));
@@ -133,9 +138,9 @@ public record ProjectPlan(
                         .filter(each -> each.name().equals(service))
                         .findFirst()
                         .orElseThrow();
-        steps.add(new StackStep.CreateService(oneOff.from(resolved)));
+        steps.add(new ServiceStep.CreateService(oneOff.from(resolved)));
         steps.replaceAll(step ->
-                step instanceof StackStep.InspectImages images
+                step instanceof ImageStep.InspectImages images
                         ? images.withOneOff(service, oneOff.name())
                         : step);
         return new StackPlan(spec.name(), steps);
@@ -151,24 +156,25 @@ public record ProjectPlan(
                 .filter(step ->
                         switch (step) {
                             case StackStep.Keep _ -> false;
-                            case StackStep.RecordImageCheck check ->
+                            case ImageStep.RecordImageCheck check ->
                                     deployed.contains(check.service());
-                            case StackStep.BuildImage build ->
+                            case ImageStep.BuildImage build ->
                                     images.contains(build.build().image());
-                            case StackStep.Await wait ->
+                            case ServiceStep.Await wait ->
                                     deployed.contains(wait.dependency().service())
                                             && deployed.stream()
                                                     .anyMatch(each ->
                                                             spec.dependencies(each)
                                                                     .contains(wait.dependency()));
-                            case StackStep.RerunJob rerun -> deployed.contains(rerun.job().name());
-                            case StackStep.RemoveService removal ->
+                            case ServiceStep.RerunJob rerun ->
+                                    deployed.contains(rerun.job().name());
+                            case ServiceStep.RemoveService removal ->
                                     deployed.contains(removal.name())
                                             || !spec.services().containsKey(removal.name());
-                            case StackStep.Claim claim ->
+                            case ClaimStep.Claim claim ->
                                     claim.group().serviceNames().stream().anyMatch(built::contains);
                             // the services that are left out may still need them
-                            case StackStep.RemoveFile _, StackStep.ReleaseClaim _ -> false;
+                            case FileStep.RemoveFile _, ClaimStep.ReleaseClaim _ -> false;
                             default ->
                                     step.deployed()
                                             .map(each -> deployed.contains(each.name()))

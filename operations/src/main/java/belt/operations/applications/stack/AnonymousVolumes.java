@@ -44,7 +44,7 @@ public final class AnonymousVolumes {
         return spec.changeContainer(container -> container.mounts(mounts));
     }
 
-    /// A plan assumes that each image has the volumes of the deployed one. {@link StackStep.InspectImages} corrects that.
+    /// A plan assumes that each image has the volumes of the deployed one. {@link ImageStep.InspectImages} corrects that.
     static StackSpec assumeDeployed(StackSpec stack, LiveStack live) {
         return stack.mapServices(spec ->
                 live.service(spec.name())

@@ -15,7 +15,7 @@ record ClaimChanges(ClusterClient manager) {
     /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them.
     ///
     /// @return whether a claim was stored
-    boolean reserve(StackStep.Claim step) {
+    boolean reserve(ClaimStep.Claim step) {
         VolumeGroup group = step.group();
         if (ServiceVolumes.isPerSlot(step.volume()) || !group.dependsOnOrder()) {
             return false;

@@ -89,7 +89,7 @@ public record ClaimPlan(
             if (services.stream().anyMatch(each -> each.lists(name))) {
                 claimed.add(name);
             } else if (request.releases(name, state)) {
-                state.claimsOf(name).forEach(claim -> steps.add(new StackStep.ReleaseClaim(claim)));
+                state.claimsOf(name).forEach(claim -> steps.add(new ClaimStep.ReleaseClaim(claim)));
             } else if (state.isClaimed(name)) {
                 claimed.add(name);
                 if (request.optedOut().contains(name)) {
@@ -135,7 +135,7 @@ public record ClaimPlan(
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
                 if (state.enforcesClaims()) {
-                    steps.add(new StackStep.StopFirst(service.service(), volume));
+                    steps.add(new ClaimStep.StopFirst(service.service(), volume));
                 } else {
                     notices.add(
                             "a start-first update of %s runs two tasks on volume %s, and a manager is too old to prevent it: belt upgrade"
@@ -189,7 +189,7 @@ public record ClaimPlan(
                             + users.text()
                             + (nodes.isEmpty() ? " with the data" : " on " + Risks.named(nodes)));
         }
-        return new StackStep.Claim(
+        return new ClaimStep.Claim(
                 name,
                 state.holders(name).stream()
                         .findFirst()
@@ -210,9 +210,9 @@ public record ClaimPlan(
         long before =
                 all.stream()
                         .takeWhile(step ->
-                                !(step instanceof StackStep.CreateService
-                                        || step instanceof StackStep.UpdateService
-                                        || step instanceof StackStep.Await))
+                                !(step instanceof ServiceStep.CreateService
+                                        || step instanceof ServiceStep.UpdateService
+                                        || step instanceof ServiceStep.Await))
                         .count();
         // The claims of services outside a stack change only together with one of these services.
         if (before < all.size() || !plan.stack().isEmpty()) {

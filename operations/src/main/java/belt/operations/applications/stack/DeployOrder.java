@@ -70,7 +70,7 @@ final class DeployOrder {
                         for (Dependency dependency : wanted.dependencies(service)) {
                             if (awaited.add(dependency)) {
                                 all.add(
-                                        new StackStep.Await(
+                                        new ServiceStep.Await(
                                                 dependency,
                                                 deployed.contains(dependency.service()),
                                                 remaining));

@@ -184,7 +184,7 @@ final class FileVersions {
                 .filter(file ->
                         specs.stream().noneMatch(spec -> uses(spec, file.spec()))
                                 && !isBackupPassword(wanted, file.spec()))
-                .<StackStep>map(StackStep.RemoveFile::new)
+                .<StackStep>map(FileStep.RemoveFile::new)
                 .toList();
     }
 

@@ -62,9 +62,9 @@ public final class Images {
     }
 
     /// The steps for the services with a periodic policy whose images have to be checked now.
-    List<StackStep.RecordImageCheck> dueChecks(
+    List<ImageStep.RecordImageCheck> dueChecks(
             ClusterClient manager, StackSpec stack, LiveStack live) {
-        List<StackStep.RecordImageCheck> all = checks(stack);
+        List<ImageStep.RecordImageCheck> all = checks(stack);
         if (all.isEmpty()) {
             return all;
         }
@@ -83,11 +83,11 @@ public final class Images {
                 .toList();
     }
 
-    static List<StackStep.RecordImageCheck> checks(StackSpec stack) {
-        var checks = new ArrayList<StackStep.RecordImageCheck>();
+    static List<ImageStep.RecordImageCheck> checks(StackSpec stack) {
+        var checks = new ArrayList<ImageStep.RecordImageCheck>();
         for (String service : stack.services().keySet()) {
             if (stack.source().pull(service) instanceof PullPolicy.Periodic(Duration interval)) {
-                checks.add(new StackStep.RecordImageCheck(service, interval));
+                checks.add(new ImageStep.RecordImageCheck(service, interval));
             }
         }
         return checks;
@@ -113,7 +113,7 @@ public final class Images {
             StackSpec stack,
             LiveStack live,
             Resolve when,
-            List<StackStep.RecordImageCheck> due)
+            List<ImageStep.RecordImageCheck> due)
             throws InterruptedException {
         Map<String, PinnedImage> known = lookUp(manager, stack, live, when, due);
         return stack.mapServices(spec -> {
@@ -141,7 +141,7 @@ public final class Images {
             StackSpec stack,
             LiveStack live,
             Resolve when,
-            List<StackStep.RecordImageCheck> due)
+            List<ImageStep.RecordImageCheck> due)
             throws InterruptedException {
         var requested = new TreeSet<String>();
         var demanded = new HashSet<String>();
@@ -212,8 +212,8 @@ public final class Images {
 
     /// The step that inspects the images of a resolved stack. An image whose volumes do not matter is skipped if a registry has just
     /// confirmed it.
-    static StackStep.InspectImages inspection(StackSpec stack, LiveStack live, Resolve when) {
-        return new StackStep.InspectImages(
+    static ImageStep.InspectImages inspection(StackSpec stack, LiveStack live, Resolve when) {
+        return new ImageStep.InspectImages(
                 names(stack, spec -> spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)),
                 names(
                         stack,
@@ -226,8 +226,8 @@ public final class Images {
     }
 
     /// The specs of a release already have their images' volumes, but a registry may have deleted the images since.
-    static StackStep.InspectImages inspectionOfRelease(StackSpec release, LiveStack live) {
-        return new StackStep.InspectImages(
+    static ImageStep.InspectImages inspectionOfRelease(StackSpec release, LiveStack live) {
+        return new ImageStep.InspectImages(
                 Set.of(), names(release, spec -> needsNewImage(release, live, spec)), Set.of());
     }
 

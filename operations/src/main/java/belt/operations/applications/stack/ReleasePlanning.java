@@ -67,7 +67,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
         long preparations =
                 steps.stream()
                         .takeWhile(step ->
-                                step instanceof StackStep.BuildImage
+                                step instanceof ImageStep.BuildImage
                                         || step instanceof StackStep.ResolveReferences)
                         .count();
         if (!stack.isPartial()) {
@@ -81,8 +81,8 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
     StackPlan retaining(ClusterClient manager, StackPlan plan) {
         if (plan.steps().stream()
                         .noneMatch(step ->
-                                step instanceof StackStep.RemoveFile
-                                        || step instanceof StackStep.RemoveNetwork)
+                                step instanceof FileStep.RemoveFile
+                                        || step instanceof NetworkStep.RemoveNetwork)
                 || !manager.resources().supports(StackReleases.KIND)) {
             return plan;
         }
@@ -103,11 +103,11 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                 plan.steps().stream()
                         .filter(step ->
                                 switch (step) {
-                                    case StackStep.RemoveFile(SharedFile file) ->
+                                    case FileStep.RemoveFile(SharedFile file) ->
                                             needed.stream()
                                                     .noneMatch(spec ->
                                                             FileVersions.uses(spec, file.spec()));
-                                    case StackStep.RemoveNetwork network ->
+                                    case NetworkStep.RemoveNetwork network ->
                                             needed.stream()
                                                     .flatMap(
                                                             spec -> spec.task().networks().stream())
@@ -118,12 +118,12 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                         .toList());
     }
 
-    private StackStep.RecordRelease step() {
+    private ReleaseStep.RecordRelease step() {
         var prerequisites = new ArrayList<Release.Prerequisite>();
         for (String service : stack.services().keySet()) {
             addPrerequisites(service, service, prerequisites);
         }
-        return new StackStep.RecordRelease(
+        return new ReleaseStep.RecordRelease(
                 state, prerequisites.stream().distinct().toList(), skippedJobs);
     }
 

@@ -29,7 +29,7 @@ final class ReleaseRecorder {
     }
 
     /// Saves the current release. Does nothing if the plan changes no service, or if a manager is too old.
-    void beginDeployment(ClusterClient manager, StackStep.RecordRelease step) {
+    void beginDeployment(ClusterClient manager, ReleaseStep.RecordRelease step) {
         List<String> changed = step.seen().changedBy(plan);
         if (changed.isEmpty() || !manager.resources().supports(StackReleases.KIND)) {
             return;

@@ -114,7 +114,7 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
     }
 
     /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one.
-    StackReleases begin(String id, List<String> changing, StackStep.RecordRelease step) {
+    StackReleases begin(String id, List<String> changing, ReleaseStep.RecordRelease step) {
         var earlier = new ArrayList<>(stored.earlier());
 
         if (failed && !earlier.isEmpty()) {

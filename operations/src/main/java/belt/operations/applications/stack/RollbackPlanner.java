@@ -59,7 +59,7 @@ public final class RollbackPlanner {
         StackSpec wanted = replacingFilesOfJobs(restored(release));
         var steps = new ArrayList<StackStep>();
         steps.add(Images.inspectionOfRelease(wanted, live));
-        steps.add(new StackStep.RestoreRelease(stack, state));
+        steps.add(new ReleaseStep.RestoreRelease(stack, state));
         wanted.services().values().forEach(this::check);
         requireNetworks(wanted);
         wanted.services().values().stream()
@@ -91,8 +91,8 @@ public final class RollbackPlanner {
                 .steps()
                 .forEach(step ->
                         steps.add(
-                                step instanceof StackStep.CreateService creation
-                                        ? new StackStep.RestoreService(creation)
+                                step instanceof ServiceStep.CreateService creation
+                                        ? new ReleaseStep.RestoreService(creation)
                                         : step));
 
         var plan = new StackPlan(stack, steps);
@@ -128,7 +128,7 @@ public final class RollbackPlanner {
             // A service cannot change its mode.
             return spec.mode().getClass() == service.spec().mode().getClass()
                     ? Optional.empty()
-                    : Optional.of(new StackStep.RemoveService(service.id(), service.name()));
+                    : Optional.of(new ServiceStep.RemoveService(service.id(), service.name()));
         }
         if (BackupSpecs.findVolume(service.spec()).isPresent()) {
             return Optional.of(

@@ -86,7 +86,7 @@ final class ServiceLogins {
                                 ImageName.registry(service.spec().image())
                                         .equals(ImageName.registry(image)))
                         .ifPresent(
-                                service -> steps.add(new StackStep.RefreshLogin(service, image)));
+                                service -> steps.add(new ImageStep.RefreshLogin(service, image)));
             }
         }
         return steps;

@@ -107,7 +107,7 @@ record StackBinds(StackSpec stack, BindPlan plan) {
                                                 || stored.contains(source.content().image().name())
                                         ? new StackStep.Keep(
                                                 "bind", source.path(), source.description())
-                                        : new StackStep.ShipFiles(
+                                        : new ImageStep.ShipFiles(
                                                 source.path(),
                                                 source.description(),
                                                 source.content()));

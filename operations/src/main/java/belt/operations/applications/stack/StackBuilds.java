@@ -54,7 +54,7 @@ final class StackBuilds {
         return stack.services().values().stream()
                 .filter(spec -> !ImageName.pinned(spec.image()))
                 .flatMap(spec -> Stream.ofNullable(stack.source().builds().get(spec.name())))
-                .<StackStep>map(StackStep.BuildImage::new)
+                .<StackStep>map(ImageStep.BuildImage::new)
                 .toList();
     }
 

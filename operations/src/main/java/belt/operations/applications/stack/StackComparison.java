@@ -36,12 +36,12 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
             LiveStack removable = removable(live, wanted.name(), wanted.services().keySet());
             removable.files().stream()
                     .filter(file -> !FileVersions.isOf(wanted, file))
-                    .map(StackStep.RemoveFile::new)
+                    .map(FileStep.RemoveFile::new)
                     .forEach(steps::add);
             removable.networks().stream()
                     .filter(network -> !wanted.networks().containsKey(network.name()))
                     .forEach(network ->
-                            steps.add(new StackStep.RemoveNetwork(network.id(), network.name())));
+                            steps.add(new NetworkStep.RemoveNetwork(network.id(), network.name())));
         }
         return steps;
     }
@@ -64,7 +64,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
 
     private StackStep leftover(ServiceSummary service) {
         return leftovers.removesService(service.labels())
-                ? new StackStep.RemoveService(service.id(), service.name())
+                ? new ServiceStep.RemoveService(service.id(), service.name())
                 : new StackStep.Keep(
                         "service",
                         service.name(),
@@ -81,7 +81,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                         .map(NetworkSummary::spec)
                         .orElse(null);
         if (before == null) {
-            return new StackStep.CreateNetwork(spec);
+            return new NetworkStep.CreateNetwork(spec);
         }
         var differences = new ArrayList<String>();
         if (spec.internal() != before.internal()) {
@@ -95,20 +95,20 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         }
         return differences.isEmpty()
                 ? new StackStep.Keep("network", spec.name(), "")
-                : new StackStep.UnlikeNetwork(spec.name(), differences);
+                : new NetworkStep.UnlikeNetwork(spec.name(), differences);
     }
 
     /// {@link FileVersions} has compared the content.
     private StackStep file(FileSpec spec) {
         SharedFile before = live.file(spec.kind(), spec.name()).orElse(null);
         if (before == null) {
-            return new StackStep.CreateFile(spec);
+            return new FileStep.CreateFile(spec);
         }
         Map<String, String> labels =
                 Reconciler.withMarksOf(before.labels(), Reconciler.withoutMarks(spec.labels()));
         return labels.equals(before.labels())
                 ? new StackStep.Keep(spec.kind().toString(), spec.name(), "")
-                : new StackStep.RelabelFile(before, labels);
+                : new FileStep.RelabelFile(before, labels);
     }
 
     /// A port or a route moves in two steps: the service that releases it is updated before the one that gets it.
@@ -120,12 +120,12 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
             String name = spec.name();
             ServiceSummary before = live.service(name).orElse(null);
             if (before != null && !wanted.isPartial() && isReplaced(before, spec)) {
-                all.add(new StackStep.RemoveService(before.id(), name));
+                all.add(new ServiceStep.RemoveService(before.id(), name));
                 before = null;
             }
             if (before == null) {
                 Ownership ownership = wanted.source().ownership();
-                steps.put(name, new StackStep.CreateService(ownership.initial(spec), ownership));
+                steps.put(name, new ServiceStep.CreateService(ownership.initial(spec), ownership));
                 continue;
             }
             steps.put(name, update(before, spec));
@@ -153,7 +153,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                         .toList();
         return moving.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StackStep.ReleasePorts(service.id(), service.name(), moving));
+                : Optional.of(new ServiceStep.ReleasePorts(service.id(), service.name(), moving));
     }
 
     private StackStep update(ServiceSummary before, ServiceSpec file) {
@@ -163,11 +163,11 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
                 wanted.source().place(ObjectName.service(spec.name())), before.spec(), spec);
         List<Phrase> differences = wanted.isPartial() ? result.changes() : result.lines();
         if (differences.isEmpty() && before.isPausedByObstacle()) {
-            differences = List.of(StackStep.UpdateService.RESUME);
+            differences = List.of(ServiceStep.UpdateService.RESUME);
         }
         return differences.isEmpty()
                 ? new StackStep.Keep("service", spec.name(), "")
-                : new StackStep.UpdateService(
+                : new ServiceStep.UpdateService(
                         before.id(), spec, differences, file, wanted.source().ownership());
     }
 

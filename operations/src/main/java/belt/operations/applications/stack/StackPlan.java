@@ -70,12 +70,12 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// @param own its objects
     public static StackPlan removal(String stack, LiveStack own) {
         var steps = new ArrayList<StackStep>();
-        steps.add(new StackStep.ForgetReleases());
+        steps.add(new ReleaseStep.ForgetReleases());
         own.services()
-                .forEach(each -> steps.add(new StackStep.RemoveService(each.id(), each.name())));
-        own.files().forEach(each -> steps.add(new StackStep.RemoveFile(each)));
+                .forEach(each -> steps.add(new ServiceStep.RemoveService(each.id(), each.name())));
+        own.files().forEach(each -> steps.add(new FileStep.RemoveFile(each)));
         own.networks()
-                .forEach(each -> steps.add(new StackStep.RemoveNetwork(each.id(), each.name())));
+                .forEach(each -> steps.add(new NetworkStep.RemoveNetwork(each.id(), each.name())));
         return new StackPlan(stack, steps);
     }
 
@@ -144,14 +144,14 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     }
 
     public boolean isRollback() {
-        return steps.stream().anyMatch(StackStep.RestoreRelease.class::isInstance);
+        return steps.stream().anyMatch(ReleaseStep.RestoreRelease.class::isInstance);
     }
 
     /// Applies the steps to a budget, as {@link TaskLimit#reserve} does.
     public void reserveTasks(TaskBudget budget) {
         for (StackStep step : steps) {
             step.deployed().ifPresent(spec -> TaskLimit.reserve(budget, spec));
-            if (step instanceof StackStep.RemoveService removal) {
+            if (step instanceof ServiceStep.RemoveService removal) {
                 budget.remove(removal.name());
             }
         }
@@ -177,21 +177,21 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// For a caller that does not want to wait: the order stays, and so do the waits for health and completion.
     public StackPlan detached() {
         return only(step ->
-                !(step instanceof StackStep.Await wait
+                !(step instanceof ServiceStep.Await wait
                         && wait.dependency().condition() == Dependency.Condition.SERVICE_STARTED));
     }
 
     /// The steps that the backup jobs need, so that volumes can be restored before the application starts.
     public StackPlan backupsOnly() {
         return only(step ->
-                step instanceof StackStep.CreateFile
+                step instanceof FileStep.CreateFile
                         || step.deployed().flatMap(BackupSpecs::findVolume).isPresent());
     }
 
     /// Names of services to remove.
     public Set<String> removed() {
         return steps.stream()
-                .filter(StackStep.RemoveService.class::isInstance)
+                .filter(ServiceStep.RemoveService.class::isInstance)
                 .map(step -> step.planned().name())
                 .collect(Collectors.toSet());
     }
@@ -223,7 +223,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                         .ifPresent(step ->
                                 all.add(
                                         all.indexOf(step) + 1,
-                                        new StackStep.ReassignClaims(each))));
+                                        new ClaimStep.ReassignClaims(each))));
         return new StackPlan(stack, all);
     }
 
@@ -235,7 +235,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         StackStep last = null;
         var users = new HashSet<>(reassignment.services());
         for (StackStep step : steps) {
-            if (step instanceof StackStep.Await wait
+            if (step instanceof ServiceStep.Await wait
                     && users.contains(wait.dependency().service())) {
                 break;
             }
@@ -254,7 +254,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     public List<ServiceBuild> builds() {
         return steps.stream()
                 .flatMap(step ->
-                        step instanceof StackStep.BuildImage(ServiceBuild build)
+                        step instanceof ImageStep.BuildImage(ServiceBuild build)
                                 ? Stream.of(build)
                                 : Stream.empty())
                 .toList();

@@ -72,7 +72,7 @@ public final class StackPlanner {
                                 .toList());
         StackSpec versioned =
                 FileVersions.resolve(claims.applyTo(stack), live, manager.files()::hasContent);
-        List<StackStep.RecordImageCheck> checks = images.dueChecks(manager, versioned, live);
+        List<ImageStep.RecordImageCheck> checks = images.dueChecks(manager, versioned, live);
         StackSpec pinned =
                 StackBuilds.resolve(
                         manager,
@@ -146,12 +146,12 @@ public final class StackPlanner {
         var steps = new ArrayList<StackStep>();
         var seen = new HashSet<String>();
         for (StackStep step : plan.steps()) {
-            if (step instanceof StackStep.Await wait
+            if (step instanceof ServiceStep.Await wait
                     && !wait.changed()
                     && seen.add(wait.dependency().service())) {
                 live.service(wait.dependency().service())
                         .filter(job -> JobStart.hasFailed(manager, job))
-                        .ifPresent(job -> steps.add(new StackStep.RerunJob(job)));
+                        .ifPresent(job -> steps.add(new ServiceStep.RerunJob(job)));
             }
             steps.add(step);
         }

@@ -141,7 +141,7 @@ public final class StackRun {
     public void inspectExistingImages(StackPlan plan) throws InterruptedException {
         List<String> built = plan.builds().stream().map(ServiceBuild::image).toList();
         for (StackStep step : plan.steps()) {
-            if (step instanceof StackStep.InspectImages inspection) {
+            if (step instanceof ImageStep.InspectImages inspection) {
                 inspectImages(
                         inspection,
                         plan.steps().stream()
@@ -154,11 +154,11 @@ public final class StackRun {
         }
     }
 
-    void inspectImages(StackStep.InspectImages inspection) throws InterruptedException {
+    void inspectImages(ImageStep.InspectImages inspection) throws InterruptedException {
         inspectImages(inspection, steps);
     }
 
-    private void inspectImages(StackStep.InspectImages inspection, List<StackStep> candidates)
+    private void inspectImages(ImageStep.InspectImages inspection, List<StackStep> candidates)
             throws InterruptedException {
         var requests = new ArrayList<ImageInspector.Request>();
         for (StackStep step : candidates) {
@@ -175,7 +175,7 @@ public final class StackRun {
     }
 
     private Optional<ImageInspector.Request> findRequest(
-            StackStep.InspectImages inspection, StackStep step) throws InterruptedException {
+            ImageStep.InspectImages inspection, StackStep step) throws InterruptedException {
         ServiceSpec planned = step.deployed().orElseThrow();
         ServiceSpec spec = withDigest(planned, "");
         boolean volumes = inspection.volumes().contains(spec.name());
@@ -188,7 +188,7 @@ public final class StackRun {
         }
         boolean fromRegistry = ClusterImage.find(spec.image()).isEmpty();
         Set<String> running = Set.of();
-        if (step instanceof StackStep.UpdateService update && fromRegistry) {
+        if (step instanceof ServiceStep.UpdateService update && fromRegistry) {
             ServiceSummary live = manager().services().require(update.id());
             if (volumes
                     ? AnonymousVolumes.areKnown(live.spec(), spec)

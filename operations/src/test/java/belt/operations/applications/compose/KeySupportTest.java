@@ -7,8 +7,8 @@ import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -166,7 +166,7 @@ class KeySupportTest {
                         FILE.formatted(
                                 "privileged: true\n    security_opt: ['seccomp:unconfined']"));
 
-        assertThat(new StackStep.CreateService(service(compose, "web")).planned().fieldLines())
+        assertThat(new ServiceStep.CreateService(service(compose, "web")).planned().fieldLines())
                 .containsExactly(
                         "! host access: privileged, seccomp=unconfined (needs the role admin)");
     }

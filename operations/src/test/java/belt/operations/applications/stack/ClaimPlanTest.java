@@ -194,7 +194,7 @@ class ClaimPlanTest {
     @Test
     void startFirstNeedsOverlap() {
         String service = "a: {DATA, deploy: {update_config: {order: start-first}}}";
-        var order = new StackStep.StopFirst("shop_a", "shop_data");
+        var order = new ClaimStep.StopFirst("shop_a", "shop_data");
         assertThat(plan(service, "", NEW).steps()).contains(order);
         assertThat(plan(service, "x-belt: {overlap: true}", NEW).steps()).doesNotContain(order);
     }

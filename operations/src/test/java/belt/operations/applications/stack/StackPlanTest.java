@@ -197,9 +197,9 @@ class StackPlanTest {
         StackPlan first =
                 StackPlan.of(wanted(SHOP), LiveStack.NOTHING, StackPlan.Leftovers.REMOVE_OWN);
         assertThat(first.steps())
-                .filteredOn(StackStep.CreateService.class::isInstance)
+                .filteredOn(ServiceStep.CreateService.class::isInstance)
                 .allMatch(step ->
-                        ((StackStep.CreateService) step)
+                        ((ServiceStep.CreateService) step)
                                 .spec()
                                 .labels()
                                 .containsKey(StackPlan.MARK));

@@ -1,0 +1,82 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClaimSummary;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.relocation.VolumeGroup;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
+
+/// Steps that concern the claims of a stack's volumes.
+public sealed interface ClaimStep extends StackStep {
+    /// A volume that becomes claimed.
+    record Claim(String volume, Phrase effect, VolumeGroup group) implements ClaimStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create("claim", volume, effect);
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            var claims = new ClaimChanges(run.manager());
+            if (claims.reserve(this)) {
+                run.onFailure(() -> claims.release(volume));
+            }
+        }
+    }
+
+    record ReleaseClaim(ClaimSummary claim) implements ClaimStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(
+                    "claim",
+                    claim.volume(),
+                    Phrase.of(
+                            "claim.release",
+                            "the data stays on {0}, and tasks may start elsewhere",
+                            claim.hostname()));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            new ClaimChanges(run.manager()).release(claim.volume());
+        }
+
+        @Override
+        public void applyTo(Forecast forecast) {
+            forecast.releaseClaim(claim.volume());
+        }
+    }
+
+    record ReassignClaims(Relocation.Reassignment reassignment) implements ClaimStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "claim",
+                    String.join(", ", reassignment.volumes()),
+                    Phrase.of(
+                            "claim.reassign", "moves to {0} without its data", reassignment.to()));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.reassign(reassignment);
+        }
+    }
+
+    /// States that a claim overrides a service's update order.
+    record StopFirst(String service, String volume) implements ClaimStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.keep(
+                    "order",
+                    service,
+                    "stop-first instead of start-first: volume "
+                            + volume
+                            + " is claimed and does not allow overlap");
+        }
+
+        @Override
+        public void execute(StackRun run) {}
+    }
+}

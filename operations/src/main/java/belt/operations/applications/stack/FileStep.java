@@ -1,0 +1,62 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.SharedFile;
+import belt.model.FileSpec;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Steps that change a stack's secrets and configs.
+public sealed interface FileStep extends StackStep {
+    record CreateFile(FileSpec spec) implements FileStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create(spec.kind().toString(), spec.name(), "");
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            ClusterClient manager = run.manager();
+            String id = manager.files().create(spec);
+            run.onFailure(() -> manager.files().remove(SharedFile.Kind.of(spec.kind()), id));
+        }
+
+        @Override
+        public String input() {
+            return SpecCodec.file(spec.kind()).toJson(spec);
+        }
+    }
+
+    record RelabelFile(SharedFile file, Map<String, String> labels) implements FileStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(file.kind().word(), file.name(), Phrase.note("labels"));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.manager().files().change(file, spec -> spec.withLabels(labels));
+        }
+
+        @Override
+        public String input() {
+            return new TreeMap<>(labels).toString();
+        }
+    }
+
+    record RemoveFile(SharedFile file) implements FileStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(file.kind().word(), file.name(), "").binding(file.id());
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.keepCreated(); // everything new is deployed by now
+            run.manager().files().remove(file.kind(), file.id());
+        }
+    }
+}
