@@ -4,6 +4,7 @@ import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.model.EndpointSpec;
 import belt.model.PortConfig;
+import belt.model.PortUse;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.Service;
@@ -20,11 +21,6 @@ import java.util.Set;
 /// service, so nothing is kept here. A port of mode ingress belongs to one service for each protocol; ports of mode
 /// host may be shared by services, since the scheduler keeps them apart on the nodes.
 public final class PortAllocator {
-    /// Allocated port numbers lie between these two, both included.
-    public static final int FIRST = 30_000;
-
-    public static final int LAST = 32_767;
-
     private record Port(Protocol protocol, int published) {}
 
     private PortAllocator() {}
@@ -52,8 +48,7 @@ public final class PortAllocator {
         }
         ports.replaceAll(wanted ->
                 isOpen(wanted) ? givenBefore(wanted, kept, taken).orElse(wanted) : wanted);
-        ports.replaceAll(wanted ->
-                isOpen(wanted) ? wanted.withPublished(free(wanted.protocol(), taken)) : wanted);
+        ports.replaceAll(wanted -> isOpen(wanted) ? free(view, spec, wanted, taken) : wanted);
         return List.copyOf(ports);
     }
 
@@ -74,20 +69,42 @@ public final class PortAllocator {
         return Optional.empty();
     }
 
-    private static int free(Protocol protocol, Set<Port> taken) {
-        for (int number = FIRST; number <= LAST; number++) {
-            if (taken.add(new Port(protocol, number))) {
-                return number;
+    /// Prefers the number that this port of the service had earlier, then an unused number, then the one that was allocated longest ago.
+    private static PortConfig free(
+            View view, ServiceSpec spec, PortConfig wanted, Set<Port> taken) {
+        Protocol protocol = wanted.protocol();
+        var own = new PortUse(spec.name(), wanted.target());
+        PortConfig best = null;
+        long bestRank = Long.MAX_VALUE;
+        for (int number = PortUse.FIRST; number <= PortUse.LAST; number++) {
+            if (taken.contains(new Port(protocol, number))) {
+                continue;
             }
+            PortConfig port = wanted.withPublished(number);
+            long rank =
+                    view.resource(PortUse.KIND, PortUse.name(port))
+                            .map(use ->
+                                    PortUse.KIND.decode(use).equals(own)
+                                            ? -1
+                                            : use.meta().version())
+                            .orElse(0L);
+            if (rank < bestRank) {
+                best = port;
+                bestRank = rank;
+            }
+        }
+        if (best != null) {
+            taken.add(new Port(protocol, best.published()));
+            return best;
         }
         throw new BeltException.InvalidInput(
                 ControlProblem.PORT_TAKEN,
                 "no free "
                         + protocol.name().toLowerCase(java.util.Locale.ROOT)
                         + " port between "
-                        + FIRST
+                        + PortUse.FIRST
                         + " and "
-                        + LAST);
+                        + PortUse.LAST);
     }
 
     /// The ingress ports of all other services; rejects a port that one of them has.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.ops.ServiceOps;
 import belt.control.problem.ControlProblem;
 import belt.core.RandomId;
 import belt.model.EndpointMode;
@@ -17,6 +18,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.store.Action;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PortAllocatorTest {
@@ -47,6 +49,26 @@ class PortAllocatorTest {
         Service service = Specs.service(spec).withPorts(choose(spec));
         cluster.propose(new Action.PutService(service, 0));
         return service;
+    }
+
+    @Test
+    void aReleasedNumberGoesToAnotherServiceOnlyWhenNoneIsUnused() {
+        var services =
+                new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, cluster.clock);
+        services.remove(create(spec("older", ingress(80, 0))).id());
+        services.remove(services.create(spec("web", ingress(80, 0))));
+
+        assertThat(choose(spec("db", ingress(5432, 0)))).containsExactly(ingress(5432, 30_002));
+        assertThat(choose(spec("web", ingress(81, 0), ingress(80, 0))))
+                .containsExactly(ingress(81, 30_002), ingress(80, 30_001));
+
+        create(
+                spec(
+                        "rest",
+                        IntStream.rangeClosed(30_002, 32_767)
+                                .mapToObj(port -> ingress(port, port))
+                                .toArray(PortConfig[]::new)));
+        assertThat(choose(spec("db", ingress(5432, 0)))).containsExactly(ingress(5432, 30_000));
     }
 
     @Test

@@ -3,6 +3,7 @@ package belt.model.state;
 import belt.model.ClusterRestore;
 import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
+import belt.model.PortUse;
 import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.RepositoryRequest;
@@ -35,6 +36,7 @@ public final class ResourceTypes {
                     NodeCertificate.KIND,
                     NodeVolumes.KIND,
                     OperationRecord.KIND,
+                    PortUse.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     SnapshotPage.KIND,
