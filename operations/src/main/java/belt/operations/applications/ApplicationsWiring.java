@@ -2,6 +2,7 @@ package belt.operations.applications;
 
 import belt.client.ClusterClient;
 import belt.core.Secret;
+import belt.model.ServiceSpec;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.deploy.DeploymentPorts;
@@ -17,10 +18,13 @@ import belt.operations.applications.service.Convergence;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.FolderRole;
 import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Risks;
+import java.util.Collection;
 import java.util.Map;
 
 /// Builds the classes of the `applications` subject for a command.
@@ -73,6 +77,15 @@ public final class ApplicationsWiring {
                 () -> PortRules.published(access.apis().recentManager().services().list()),
                 FolderRole.findRestricted(context.cluster()).isEmpty(),
                 request);
+    }
+
+    /// See {@link DeploymentPorts#confirmInherited(Risks)}. Contacts the cluster only if belt has opened ports.
+    public void confirmInheritedPorts(Collection<ServiceSpec> services, Risks risks)
+            throws InterruptedException {
+        if (services.stream().anyMatch(spec -> !StackSpec.publicPorts(spec).isEmpty())
+                && new MachinesWiring(context).keptRules().hasRecord()) {
+            deploymentPorts(DeploymentPorts.Request.of(services)).confirmInherited(risks);
+        }
     }
 
     public DeploymentWait deploymentWait() {

@@ -120,6 +120,7 @@ public record FileRules(
 
         Map<String, List<PublishedPort>> live = live();
         for (String provider : providers()) {
+            kept.saveFileServices(Set.copyOf(compose.allServices()));
             List<FirewallRule> wanted = wanted(provider, live);
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)
                     && kept.plan(provider, Purpose.PUBLISHED, wanted).isEmpty()) {

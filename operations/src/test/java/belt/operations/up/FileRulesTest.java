@@ -244,6 +244,54 @@ class FileRulesTest {
     }
 
     @Test
+    void aPortOfTheFileNeedsConsentOnlyForAnotherService() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        up(AWS, "'80:80'");
+
+        prepare(ports(true, request(false, false, "80:5432")));
+        assertThat(world.said).singleElement().asString().contains("risk expose", "80/tcp");
+        prepare(ports(true, request(false, true, "80:5432")));
+        assertThat(world.said).isEmpty();
+        assertThat(createService("web", "80:80")).isEmpty();
+        assertThat(createService("db", "80:5432"))
+                .singleElement()
+                .asString()
+                .contains("risk expose");
+    }
+
+    @Test
+    void aSingleServiceNeedsConsentToInheritTheRuleOfADeployment() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        deploy(true, true, "8081:80");
+        assertThat(createService("shop_web", "8081:80")).isEmpty();
+        deployed.clear();
+
+        assertThat(createService("db", "8082:5432")).isEmpty();
+        assertThat(createService("db", "8081:5432"))
+                .singleElement()
+                .asString()
+                .contains("risk expose", "8081/tcp");
+    }
+
+    @Test
+    void aRollbackAwayFromAPortOfTheFileNeedsConsent() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        up(AWS, "'8090:80'");
+        deploy(true, true, "8090:80");
+
+        prepare(ports(true, request(true, false, "8080:80")));
+        assertThat(world.said).singleElement().asString().contains("risk expose", "8080/tcp");
+    }
+
+    /// @return the warnings of a dry run
+    private List<String> createService(String name, String port) throws InterruptedException {
+        var published = Map.of(name, List.of(PublishedPort.parse(port)));
+        ports(true, new DeploymentPorts.Request(published, Set.of(), Set.of(), false, false))
+                .confirmInherited(new Risks(Access.READ_ONLY, world, world.context.prompt()));
+        return world.said;
+    }
+
+    @Test
     void aRollbackNeedsConsentOnlyToReplaceAnOpenPort() throws InterruptedException {
         world.create(AWS, EAST, "a");
         deploy(true, false, "8090:80");

@@ -52,6 +52,10 @@ final class Put implements Command {
         return Execution.of(call, plan.planned())
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::plan)
+                .guarded(() ->
+                        new ApplicationsWiring(call.invocation())
+                                .confirmInheritedPorts(
+                                        plan.stack().services().toList(), call.risks()))
                 .guarded(guard::confirm)
                 .run(() -> {
                     plan.run(deployment, apis);

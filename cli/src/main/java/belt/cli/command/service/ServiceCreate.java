@@ -18,6 +18,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.EnvFile;
 import belt.operations.applications.service.ImageDigests;
 import belt.operations.applications.service.ResourceKind;
@@ -132,6 +133,9 @@ final class ServiceCreate implements Command {
         return Execution.of(call, planned(wanted))
                 .namingCluster()
                 .binding(SpecCodec.SERVICE.toJson(wanted))
+                .guarded(() ->
+                        new ApplicationsWiring(call.invocation())
+                                .confirmInheritedPorts(List.of(wanted), call.risks()))
                 .guarded(() -> {
                     if (!new ServiceVolumes(wanted).used().isEmpty()) {
                         ClaimNotes.show(call, call.apis().manager().client(), wanted);

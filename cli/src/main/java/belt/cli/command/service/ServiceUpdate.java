@@ -17,6 +17,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.CommandWords;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ForeignWriters;
@@ -135,6 +136,9 @@ final class ServiceUpdate implements Command {
                         new ForeignWriters(client, call.out()).check(List.of(spec));
                     }
                 })
+                .guarded(() ->
+                        new ApplicationsWiring(call.invocation())
+                                .confirmInheritedPorts(List.of(spec), call.risks()))
                 .guarded(guard::confirmUpdate)
                 .run(() -> {
                     if (call.has(rollback)) {

@@ -2,6 +2,7 @@ package belt.operations.applications.deploy;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.firewall.Purpose;
@@ -15,6 +16,7 @@ import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.FirewallRule;
 import belt.provider.PortRange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +47,19 @@ public final class DeploymentPorts {
             boolean rollback,
             boolean accepted) {
         public static Request of(StackPlan plan, Set<String> services, boolean accepted) {
+            return new Request(
+                    of(plan.services().toList()).published(),
+                    plan.removed(),
+                    services,
+                    plan.isRollback(),
+                    accepted);
+        }
+
+        /// For services that are stored without opening any port.
+        public static Request of(Collection<ServiceSpec> specs) {
             var published = new TreeMap<String, List<PublishedPort>>();
-            plan.services()
-                    .forEach(spec -> published.put(spec.name(), StackSpec.publicPorts(spec)));
-            return new Request(published, plan.removed(), services, plan.isRollback(), accepted);
+            specs.forEach(spec -> published.put(spec.name(), StackSpec.publicPorts(spec)));
+            return new Request(published, Set.of(), Set.of(), false, false);
         }
 
         public static Request removal(List<StackPlan> plans) {
@@ -149,12 +160,11 @@ public final class DeploymentPorts {
                 Stream.concat(closed(provider, own).stream(), inherited.stream())
                         .distinct()
                         .toList();
-        // Closing the current port without opening the earlier one would make the application
+        // Leaving the current port without opening the earlier one would make the application
         // unreachable.
         boolean replacesPort =
                 request.rollback()
-                        && !rules.openedByDeployment(provider, without(all(before), all(expected)))
-                                .isEmpty();
+                        && rules.isAnyOpened(provider, without(all(before), all(expected)));
         // Only an admin can close an inherited port.
         List<PortRange> required = !admin ? inherited : replacesPort ? onlyNew(closed) : List.of();
         List<PortRange> agreed =
@@ -176,19 +186,36 @@ public final class DeploymentPorts {
     /// Asks for consent and names the ports that stay closed. A port that the operator has left closed before causes no question.
     public void confirm(Risks risks, Question question) {
         for (Firewall firewall : firewalls) {
-            if (!request.accepted() && !firewall.required().isEmpty()) {
-                String ports = text(firewall.required()) + " at " + firewall.provider();
-                risks.accept(
-                        admin
-                                ? "the rollback closes a public port, and opens "
-                                        + ports
-                                        + " to the internet instead"
-                                : "the rule of a removed service leaves "
-                                        + ports
-                                        + " open to the internet",
-                        Risk.EXPOSE);
+            if (!request.accepted()) {
+                confirmInherited(
+                        risks, firewall.provider(), admin ? List.of() : firewall.inherited());
+                if (admin && !firewall.required().isEmpty()) {
+                    risks.accept(
+                            "the rollback gives up a public port, and opens %s at %s to the internet instead"
+                                    .formatted(text(firewall.required()), firewall.provider()),
+                            Risk.EXPOSE);
+                }
             }
             offer(firewall, firewall.closed(), question);
+        }
+    }
+
+    /// The only call for a command that never changes a firewall. Asks before a service takes over a port that was opened for another.
+    public void confirmInherited(Risks risks) {
+        for (String provider : providers) {
+            confirmInherited(risks, provider, rules.openedByDeployment(provider, all(expected)));
+        }
+    }
+
+    /// Only `belt up` closes the ports of the cluster file, so they need consent from every role.
+    private void confirmInherited(Risks risks, String provider, List<PortRange> ofDeployments) {
+        var ports = new ArrayList<>(onlyNew(ofDeployments));
+        ports.addAll(onlyNew(rules.openedForOthersInFile(provider, expected)));
+        if (!ports.isEmpty()) {
+            risks.accept(
+                    "the rule of a removed service leaves %s at %s open to the internet"
+                            .formatted(text(ports), provider),
+                    Risk.EXPOSE);
         }
     }
 

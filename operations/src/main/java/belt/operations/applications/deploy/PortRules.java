@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -94,10 +95,25 @@ public record PortRules(KeptRules kept, Reporter out) {
         return !recorded(provider, true).isEmpty();
     }
 
+    /// Whether belt has opened one of these ports, with or without the cluster file.
+    boolean isAnyOpened(String provider, List<PortRange> ports) {
+        return closed(ports, kept.recorded(provider, Purpose.PUBLISHED)).size() < ports.size();
+    }
+
     /// Those of the ports that were opened without the cluster file.
     List<PortRange> openedByDeployment(String provider, List<PortRange> ports) {
         List<PortRange> open = recorded(provider, true);
         return ports.stream().filter(port -> covers(open, port)).toList();
+    }
+
+    /// The ports of these services that were opened for other services of the cluster file.
+    List<PortRange> openedForOthersInFile(
+            String provider, Map<String, List<PublishedPort>> services) {
+        Set<String> ofFile = kept.fileServices();
+        var outside = new TreeMap<>(services);
+        outside.keySet().removeAll(ofFile);
+        List<PortRange> open = ofFile.isEmpty() ? List.of() : recorded(provider, false);
+        return ranges(outside.values()).filter(port -> covers(open, port)).toList();
     }
 
     /// Excludes the ports of sshd and beltd, because their rules would expose those daemons.

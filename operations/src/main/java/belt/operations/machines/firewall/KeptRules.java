@@ -47,6 +47,10 @@ public final class KeptRules {
         return names;
     }
 
+    public boolean hasRecord() {
+        return !record.providers().isEmpty();
+    }
+
     public boolean hasFirewall(String provider) {
         return providers.type(provider).can(Capability.FIREWALL);
     }
@@ -54,6 +58,15 @@ public final class KeptRules {
     /// The rules on record.
     public List<FirewallRule> recorded(String provider, Purpose purpose) {
         return rules(record.entries(provider).stream().filter(each -> each.purpose() == purpose));
+    }
+
+    /// The services of the cluster file whose ports were last opened; empty if an older version opened them.
+    public Set<String> fileServices() {
+        return record.fileServices();
+    }
+
+    public void saveFileServices(Set<String> names) {
+        record.saveFileServices(names);
     }
 
     /// The rules that the provider has; none if the cluster has no firewall of belt's there.

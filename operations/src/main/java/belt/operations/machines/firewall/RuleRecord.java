@@ -23,6 +23,7 @@ record RuleRecord(ClusterState cluster) {
     private static final String FILE = "firewall.json";
     private static final String PROVIDERS = "providers";
     private static final String MANAGERS = "managers";
+    private static final String FILE_SERVICES = "fileServices";
 
     /// @param purpose what needs the rule
     /// @param rule the rule
@@ -70,6 +71,16 @@ record RuleRecord(ClusterState cluster) {
     void saveManagers(Set<String> names) {
         if (!names.equals(managers())) {
             write(read().put(List.copyOf(new TreeSet<>(names)), MANAGERS));
+        }
+    }
+
+    Set<String> fileServices() {
+        return Set.copyOf(read().texts(FILE_SERVICES));
+    }
+
+    void saveFileServices(Set<String> names) {
+        if (!names.equals(fileServices())) {
+            write(read().put(List.copyOf(new TreeSet<>(names)), FILE_SERVICES));
         }
     }
 
