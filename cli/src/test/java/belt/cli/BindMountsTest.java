@@ -177,7 +177,8 @@ class BindMountsTest {
                                             false,
                                             VolumeIdentity.create(),
                                             false,
-                                            conflicts)),
+                                            conflicts,
+                                            null)),
                             List.of()));
             world.run().belt(0, "stack", "deploy", "--resolve-image", "never", "shop");
             assertThat(world.run().err)

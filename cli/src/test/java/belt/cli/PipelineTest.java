@@ -53,7 +53,8 @@ class PipelineTest {
                         false,
                         VolumeIdentity.create(),
                         false,
-                        List.of(new FileConflict(ProjectMount.CONTENT + "/page", "")));
+                        List.of(new FileConflict(ProjectMount.CONTENT + "/page", "")),
+                        null);
         var held = new CopyOnWriteArrayList<LocalVolume>();
         Path page =
                 Files.writeString(

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.BindStatus;
 import belt.model.ClaimChange;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
@@ -41,7 +42,8 @@ final class VolumeDocuments {
                                         each.flag("Empty"),
                                         identity(each),
                                         each.flag("Superseded"),
-                                        conflicts(each)))
+                                        conflicts(each),
+                                        each.has("Bind") ? bind(each.object("Bind")) : null))
                         .toList(),
                 report.texts("Retained"),
                 report.texts("Paths"),
@@ -79,5 +81,19 @@ final class VolumeDocuments {
         return volume.objects("Conflicts").stream()
                 .map(each -> new FileConflict(each.text("Path"), each.text("Copy")))
                 .toList();
+    }
+
+    private static BindStatus bind(JsonObject bind) {
+        return new BindStatus(
+                bind.flag("SeedOnly"),
+                bind.flag("Unchanged"),
+                bind.flag("SingleFile"),
+                bind.objects("Users").stream()
+                        .map(user ->
+                                new BindStatus.User(
+                                        user.text("Project"),
+                                        user.text("Checkout"),
+                                        user.text("Origin")))
+                        .toList());
     }
 }

@@ -9,19 +9,26 @@ import org.jspecify.annotations.Nullable;
 /// @param identity null if it has never been claimed
 /// @param superseded whether the node has learned that another copy replaced this one
 /// @param conflicts those of the last update, if the volume replaces a bind mount
+/// @param bind null unless the volume replaces a bind mount and has been filled, and on older nodes
 public record LocalVolume(
         String name,
         boolean empty,
         @Nullable VolumeIdentity identity,
         boolean superseded,
-        List<FileConflict> conflicts) {
+        List<FileConflict> conflicts,
+        @Nullable BindStatus bind) {
     public LocalVolume {
         conflicts = List.copyOf(conflicts);
     }
 
     public LocalVolume(
             String name, boolean empty, @Nullable VolumeIdentity identity, boolean superseded) {
-        this(name, empty, identity, superseded, List.of());
+        this(name, empty, identity, superseded, List.of(), null);
+    }
+
+    /// Whether it replaces a bind mount to which no container has written, so that the next task can recreate it.
+    public boolean hasOnlyShippedFiles() {
+        return bind != null && bind.unchanged() && !bind.seedOnly();
     }
 
     /// Whether it has data that no other copy is known to have replaced.

@@ -78,7 +78,8 @@ final class VolumeListing {
                                         file.filter(IdentityFile::superseded).isPresent(),
                                         volume.name().contains(ProjectMount.VOLUME_INFIX)
                                                 ? ConflictFile.read(volume.mountpoint())
-                                                : List.of()));
+                                                : List.of(),
+                                        null));
                     }
                     return new NodeVolumes(
                             volumes,

@@ -1,5 +1,6 @@
 package belt.http.dto;
 
+import belt.model.BindStatus;
 import belt.model.FileConflict;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
@@ -45,6 +46,10 @@ public final class VolumeJson {
                             if (!volume.conflicts().isEmpty()) {
                                 o.array("Conflicts", volume.conflicts(), VolumeJson::writeConflict);
                             }
+                            BindStatus bind = volume.bind();
+                            if (bind != null) {
+                                o.object("Bind", members -> writeBind(members, bind));
+                            }
                         }));
         json.textsIfAny("Retained", held.retained());
         json.textsIfAny("Paths", held.paths());
@@ -53,6 +58,21 @@ public final class VolumeJson {
             json.array("Writers", writers.running(), VolumeJson::writeWriter);
             json.array("PreexistingWriters", writers.preexisting(), VolumeJson::writeWriter);
         }
+    }
+
+    private static void writeBind(JsonWriter json, BindStatus bind) {
+        json.flag("SeedOnly", bind.seedOnly());
+        json.flag("Unchanged", bind.unchanged());
+        json.flag("SingleFile", bind.singleFile());
+        json.array(
+                "Users",
+                bind.users(),
+                (w, user) ->
+                        w.object(o -> {
+                            o.text("Project", user.project());
+                            o.text("Checkout", user.checkout());
+                            o.text("Origin", user.origin());
+                        }));
     }
 
     private static void writeWriter(JsonWriter json, VolumeWriter writer) {
