@@ -360,25 +360,6 @@ class ComposeCommandsTest {
     }
 
     @Test
-    void aDataBindCanHaveABackup() throws IOException {
-        Files.writeString(folder.resolve("key"), "password");
-        String file =
-                """
-                secrets: {key: {file: key}}
-                services:
-                  db:
-                    image: hello
-                    volumes: [{type: bind, source: ./pgdata, target: /data, x-belt: {backup: {repository: /backups, password: key}}}]
-                """;
-        Files.writeString(folder.resolve("compose.yaml"), file);
-        compose(0, "up -d");
-        assertThat(run.err).contains("shop_bind-pgdata-backup", "backups of shop_bind-data-pgdata");
-        Files.writeString(folder.resolve("compose.yaml"), file.replace("./pgdata", "/srv/pgdata"));
-        compose(2, "up -d");
-        assertThat(run.err).contains("not a data volume of its own");
-    }
-
-    @Test
     void usesTheLoginForAPrivateImage() throws IOException {
         run.env.put("DOCKER_CONFIG", root.toString());
         Files.writeString(

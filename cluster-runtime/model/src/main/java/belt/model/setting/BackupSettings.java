@@ -39,6 +39,16 @@ public record BackupSettings(
 
     private static final String PREFIX = "belt.backup.";
 
+    public BackupSettings withVolume(String other) {
+        return new BackupSettings(
+                other, repository, keep, service, before, beforeTimeout, maxPause, timeout);
+    }
+
+    public BackupSettings withKeep(long other) {
+        return new BackupSettings(
+                volume, repository, other, service, before, beforeTimeout, maxPause, timeout);
+    }
+
     public boolean pauses() {
         return maxPause.isPositive();
     }

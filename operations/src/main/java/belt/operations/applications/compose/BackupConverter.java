@@ -4,12 +4,10 @@ import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.Durations;
+import belt.core.Sha256;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.setting.BackupSettings;
-import belt.model.setting.Claims;
-import belt.operations.applications.bind.BindKind;
-import belt.operations.applications.bind.BindVolume;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.StackSpec;
 import java.nio.file.Path;
@@ -20,58 +18,82 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Turns `x-belt.backup` of a stack's volumes and bind mounts into backup jobs. The key of a bind is its relative path, such as `./pgdata`.
+/// Turns `x-belt.backup` of a stack's volumes and mounts into backup jobs. The key of a bind is its path, such as `./pgdata`, and that of an
+/// anonymous volume is `SERVICE:TARGET`.
 record BackupConverter(Namespace names) {
     private static final String DEFAULT_SCHEDULE = "0 3 * * *";
 
+    /// What the stack and the key may use of a service name's 63 characters.
+    private static final int MAX_NAME = 55;
+
+    /// A mount that defines a backup.
+    private record Mounted(String key, String service, JsonObject mount) {}
+
     private JsonObject extension(String key) {
-        return findBind(key)
+        return findMount(key)
+                .map(Mounted::mount)
                 .orElseGet(() -> names.compose().content().object("volumes", key))
                 .object("x-belt");
-    }
-
-    private String name(String key) {
-        return findBind(key)
-                .map(_ ->
-                        new BindVolume(names.stack(), BindKind.DATA, Path.of(key).normalize())
-                                .name())
-                .orElseGet(() -> names.name("volumes", key));
     }
 
     private List<String> keys() {
         return Stream.concat(
                         names.compose().section("volumes").keySet().stream(),
-                        bindsWithBackup().map(this::key))
+                        mounts().map(Mounted::key))
                 .distinct()
+                .filter(key -> extension(key).has("backup"))
                 .toList();
     }
 
-    private Stream<JsonObject> bindsWithBackup() {
-        return names.compose().section("services").values().stream()
-                .flatMap(service -> service.objects("volumes").stream())
-                .filter(mount -> mount.has("x-belt", "backup"));
+    private Stream<Mounted> mounts() {
+        return names.compose().section("services").entrySet().stream()
+                .flatMap(service ->
+                        service.getValue().objects("volumes").stream()
+                                .filter(mount -> mount.has("x-belt", "backup"))
+                                .map(mount ->
+                                        new Mounted(
+                                                key(service.getKey(), mount),
+                                                service.getKey(),
+                                                mount)));
     }
 
-    private Optional<JsonObject> findBind(String key) {
-        return bindsWithBackup().filter(mount -> key(mount).equals(key)).findFirst();
+    private Optional<Mounted> findMount(String key) {
+        return mounts().filter(each -> each.key().equals(key)).findFirst();
     }
 
-    private String key(JsonObject bind) {
+    private String key(String service, JsonObject mount) {
+        if (!mount.text("type").equals("bind")) {
+            return service + ":" + mount.text("target");
+        }
         Path project = names.compose().directory().toAbsolutePath().normalize();
-        return "./" + project.relativize(project.resolve(bind.text("source")).normalize());
+        Path source = project.resolve(mount.text("source")).normalize();
+        boolean relative =
+                source.startsWith(project)
+                        || mount.text("x-belt", "bind").matches("data|files")
+                        || names.compose().places().containsKey(BindConverter.placeKey(source));
+        return relative ? "./" + project.relativize(source) : source.toString();
     }
 
-    /// The keys of a service's volumes, and of the binds whose backups it defines.
-    private Stream<String> mounted(JsonObject service) {
-        return Stream.concat(
-                VolumeConverter.mounted(service),
-                service.objects("volumes").stream()
-                        .filter(mount ->
-                                mount.has("x-belt", "backup")
-                                        && !service.text("deploy", "mode").startsWith("global"))
-                        .map(this::key));
+    /// The keys of a service's volumes, and of the mounts whose backups it defines.
+    private Stream<String> mounted(String name, JsonObject service) {
+        return service.text("deploy", "mode").startsWith("global")
+                ? Stream.empty()
+                : Stream.concat(
+                        VolumeConverter.mounted(service),
+                        mounts().filter(each -> each.service().equals(name)).map(Mounted::key));
+    }
+
+    /// The services that mount a volume, jobs last.
+    private Stream<String> users(String key, Map<String, JsonObject> services) {
+        return services.entrySet().stream()
+                .filter(each -> mounted(each.getKey(), each.getValue()).anyMatch(key::equals))
+                .sorted(
+                        Comparator.comparing(
+                                each -> each.getValue().text("deploy", "mode").endsWith("-job")))
+                .map(each -> names.service(each.getKey()));
     }
 
     /// Warnings about backups that protect less than they seem to.
@@ -81,7 +103,7 @@ record BackupConverter(Namespace names) {
                 .section("services")
                 .forEach((name, service) -> {
                     List<String> paused =
-                            mounted(service)
+                            mounted(name, service)
                                     .filter(key -> extension(key).has("backup") && pauses(key))
                                     .toList();
                     if (paused.stream()
@@ -132,33 +154,60 @@ record BackupConverter(Namespace names) {
 
     /// The jobs that make backups, by the key of their volume.
     ///
+    /// @param deployed tests whether a service whose profile is not enabled exists in the cluster
     /// @throws BeltException.InvalidInput if one cannot work
-    Map<String, ServiceSpec> jobs() {
+    Map<String, ServiceSpec> jobs(Predicate<String> deployed) {
         var jobs = new LinkedHashMap<String, ServiceSpec>();
         for (String key : keys()) {
-            if (extension(key).has("backup")) {
-                if (bindsWithBackup().filter(mount -> key(mount).equals(key)).count() > 1) {
-                    throw names.invalidVolume(
-                            key, "several of its mounts define a backup; keep one");
-                }
-                String job =
-                        key.replaceFirst("^\\./", "bind-").replaceAll("[^a-zA-Z0-9_-]", "-")
-                                + "-backup";
-                if (names.compose().content().has("services", job)
-                        || jobs.values().stream()
-                                .anyMatch(other -> other.name().equals(names.service(job)))) {
-                    throw names.invalidVolume(
-                            key, "its backup job would have the same name as the service " + job);
-                }
-                jobs.put(key, backup(key, job, extension(key).object("backup")));
+            if (mounts().filter(each -> each.key().equals(key))
+                            .map(each -> each.mount().object("x-belt", "backup"))
+                            .distinct()
+                            .count()
+                    > 1) {
+                throw names.invalidVolume(key, "its mounts define different backups; keep one");
             }
+            String job = jobKey(key);
+            if (names.compose().content().has("services", job)
+                    || jobs.values().stream()
+                            .anyMatch(other -> other.name().equals(names.service(job)))) {
+                throw names.invalidVolume(
+                        key, "its backup job would have the same name as the service " + job);
+            }
+            List<String> active = users(key, names.compose().section("services")).toList();
+            List<String> inactive = users(key, names.compose().inactive()).toList();
+            if (active.isEmpty() && inactive.isEmpty()) {
+                throw names.invalidVolume(
+                        key, "it has a backup, but is not mounted by any non-global service");
+            }
+            Stream.concat(active.stream(), inactive.stream().filter(deployed))
+                    .findFirst()
+                    .ifPresent(user -> jobs.put(key, backup(key, job, user)));
         }
         return jobs;
     }
 
-    private ServiceSpec backup(String key, String job, JsonObject backup) {
-        String volume = name(key);
-        if (volume.contains("{{") || !ClaimLabel.isClaimable(volume)) {
+    private String jobKey(String key) {
+        String name =
+                key.replaceFirst("^\\./", "bind-")
+                        .replaceFirst("^/", "host-")
+                        .replace(":/", "-")
+                        .replaceAll("[^a-zA-Z0-9_-]", "-");
+        if (findMount(key).isPresent() && names.stack().length() + name.length() > MAX_NAME) {
+            return "mount-" + Sha256.ofText(key).substring(0, 8) + "-backup";
+        }
+        return name + "-backup";
+    }
+
+    private ServiceSpec backup(String key, String job, String user) {
+        JsonObject backup = extension(key).object("backup");
+        Optional<String> target =
+                mounts().filter(each ->
+                                each.key().equals(key)
+                                        && names.service(each.service()).equals(user))
+                        .map(each -> each.mount().text("target"))
+                        .findFirst();
+        String volume = target.orElseGet(() -> names.name("volumes", key));
+        if (target.isEmpty() && (volume.contains("{{") || !ClaimLabel.isClaimable(volume))) {
             throw names.invalidVolume(key, "a backup requires a fixed volume name, got " + volume);
         }
         if (backup.text("repository").matches(".*://[^/]*:[^/]*@.*")) {
@@ -167,17 +216,6 @@ record BackupConverter(Namespace names) {
                             "its repository URL contains a password, which would be visible to all operators")
                     .withDetail("set credentials: to a secret that contains NAME=value lines");
         }
-        String user =
-                names.compose().section("services").entrySet().stream()
-                        .filter(each -> mounted(each.getValue()).anyMatch(key::equals))
-                        .min(
-                                Comparator.comparing(each ->
-                                        each.getValue().text("deploy", "mode").endsWith("-job")))
-                        .map(each -> names.service(each.getKey()))
-                        .orElseThrow(() ->
-                                names.invalidVolume(
-                                        key,
-                                        "it has a backup, but is not mounted by any non-global service"));
         var secrets = new ArrayList<JsonObject>();
         for (String purpose : List.of(BackupSettings.PASSWORD, BackupSettings.CREDENTIALS)) {
             if (backup.has(purpose)) {
@@ -218,11 +256,11 @@ record BackupConverter(Namespace names) {
                         .put("replicated-job", "deploy", "mode")
                         .put("none", "deploy", "restart_policy", "condition");
         ServiceSpec spec = new ServiceConverter(names, job, service).convert();
-        return spec.withSettings(spec.settings().withBackup(settings))
-                .withClaims(Claims.NONE.declaring(List.of(volume)))
-                .withoutLabel(StackSpec.IMAGE_LABEL)
-                .changeTask(task -> task.withNetworks(List.of()).withRuntime(TaskRuntime.EXEC))
-                .withCommand(BackupSpecs.commandForOlderNodes(settings));
+        return BackupSpecs.withSettings(
+                spec.withoutLabel(StackSpec.IMAGE_LABEL)
+                        .changeTask(
+                                task -> task.withNetworks(List.of()).withRuntime(TaskRuntime.EXEC)),
+                settings);
     }
 
     private boolean pauses(String key) {

@@ -82,10 +82,14 @@ final class MountShape {
                             + type
                             + (named ? " cannot have a source" : " needs a source"));
         }
-        if (mount.containsKey(ExtensionKeys.KEY) && !type.equals("bind")) {
+        boolean anonymousBackup =
+                type.equals("volume")
+                        && !named
+                        && !Layer.copy(mount.get(ExtensionKeys.KEY)).containsKey("bind");
+        if (mount.containsKey(ExtensionKeys.KEY) && !type.equals("bind") && !anonymousBackup) {
             throw part.bad(
                     YamlProblem.UNKNOWN_KEY,
-                    "x-belt must be directly under a service, a volume or a mount of type bind");
+                    "x-belt must be directly under a service, a volume or a mount of type bind; an anonymous volume accepts only x-belt.backup");
         }
         for (String other : Set.of("bind", "volume", "tmpfs", "image")) {
             if (mount.containsKey(other) && !other.equals(type)) {

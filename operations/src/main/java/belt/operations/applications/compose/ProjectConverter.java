@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Converts merged compose files to a {@link StackSpec}. The files' untyped tree ends here.
 public final class ProjectConverter {
@@ -68,6 +69,20 @@ public final class ProjectConverter {
         return new ProjectConverter(stack, compose, environment).convert(environment);
     }
 
+    /// Adds the backup jobs of the volumes whose services are deployed although their profiles are not enabled.
+    public static StackSpec withInactiveBackups(
+            StackSpec stack, Compose compose, Predicate<String> deployed) {
+        if (compose.inactive().isEmpty()) {
+            return stack;
+        }
+        var all = new LinkedHashMap<>(stack.services());
+        new BackupConverter(new Namespace(stack.name(), compose))
+                .jobs(deployed)
+                .values()
+                .forEach(job -> all.putIfAbsent(job.name(), job));
+        return new StackSpec(stack.name(), stack.networks(), stack.files(), all, stack.source());
+    }
+
     private StackSpec convert(Environment environment) {
         for (FileKind kind : FileKind.values()) {
             var converter = new FileConverter(names, kind, environment);
@@ -76,7 +91,7 @@ public final class ProjectConverter {
         }
         compose.section("services").forEach(this::addService);
         var backups = new BackupConverter(names);
-        backups.jobs()
+        backups.jobs(_ -> false)
                 .forEach((volume, job) -> {
                     services.put(job.name(), job);
                     places.put(

@@ -1,6 +1,7 @@
 package belt.operations.applications.deploy;
 
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.model.Dialect;
 import belt.model.ServiceName;
 import belt.operations.applications.compose.Compose;
@@ -128,11 +129,19 @@ public final class Application {
                 compose.inactiveServices().stream()
                         .map(key -> ServiceName.of(spec.name(), key))
                         .collect(Collectors.toSet());
+        boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
                         manager,
                         planner,
-                        spec,
+                        ProjectConverter.withInactiveBackups(
+                                spec,
+                                compose,
+                                name ->
+                                        keepsInactive
+                                                && live.services().stream()
+                                                        .map(ServiceSummary::name)
+                                                        .anyMatch(name::equals)),
                         live,
                         new ProjectPlan.Options(recreated, inactive, options));
         if (restarts == Restarts.WITH_CHANGES && plan.deploysOnlyCompleted(manager)) {

@@ -3,8 +3,11 @@ package belt.operations.applications.project;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.TaskState;
+import belt.model.setting.BackupSettings;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.ClaimStep;
 import belt.operations.applications.stack.FileStep;
 import belt.operations.applications.stack.ImageStep;
@@ -48,7 +51,9 @@ public record ProjectPlan(
         var orphans = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.of(spec.name()).services()) {
             if (!spec.services().containsKey(service.name())) {
-                if (!options.inactive().contains(service.name())
+                String owner =
+                        service.spec().backup().map(BackupSettings::service).orElse(service.name());
+                if (!options.inactive().contains(owner)
                         && (!OneOff.isOne(service.spec()) || exited.contains(service.name()))) {
                     orphans.add(service);
                 }
@@ -146,7 +151,26 @@ public record ProjectPlan(
         return new StackPlan(spec.name(), steps);
     }
 
-    private List<StackStep> steps(Set<String> deployed, Set<String> built) {
+    /// The changed backup jobs of the volumes that these services or the existing ones use.
+    private Stream<String> backupJobs(Set<String> services) {
+        List<ServiceVolumes> users =
+                Stream.concat(
+                                whole.services().filter(each -> services.contains(each.name())),
+                                live.services().stream().map(ServiceSummary::spec))
+                        .map(ServiceVolumes::new)
+                        .toList();
+        return whole.services()
+                .filter(job ->
+                        BackupSpecs.findVolume(job)
+                                .filter(volume ->
+                                        users.stream().anyMatch(each -> each.uses(volume)))
+                                .isPresent())
+                .map(ServiceSpec::name);
+    }
+
+    private List<StackStep> steps(Set<String> selected, Set<String> built) {
+        Set<String> deployed =
+                Stream.concat(selected.stream(), backupJobs(built)).collect(Collectors.toSet());
         Set<String> images =
                 spec.services().values().stream()
                         .filter(each -> built.contains(each.name()))
@@ -172,7 +196,10 @@ public record ProjectPlan(
                                     deployed.contains(removal.name())
                                             || !spec.services().containsKey(removal.name());
                             case ClaimStep.Claim claim ->
-                                    claim.group().serviceNames().stream().anyMatch(built::contains);
+                                    claim.group().serviceNames().stream()
+                                            .anyMatch(each ->
+                                                    built.contains(each)
+                                                            || deployed.contains(each));
                             // the services that are left out may still need them
                             case FileStep.RemoveFile _, ClaimStep.ReleaseClaim _ -> false;
                             default ->

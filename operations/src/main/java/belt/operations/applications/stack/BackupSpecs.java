@@ -5,6 +5,7 @@ import belt.core.shell.ShellScript;
 import belt.model.FileReference;
 import belt.model.ServiceSpec;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.Claims;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,8 +16,21 @@ public final class BackupSpecs {
 
     private BackupSpecs() {}
 
+    /// @param settings for a mount, their volume is the mount's target until {@link MountBackups} has resolved it
+    public static ServiceSpec withSettings(ServiceSpec job, BackupSettings settings) {
+        return job.withSettings(job.settings().withBackup(settings))
+                .withClaims(
+                        Claims.NONE.declaring(
+                                namesMount(settings) ? List.of() : List.of(settings.volume())))
+                .withCommand(commandForOlderNodes(settings));
+    }
+
+    static boolean namesMount(BackupSettings settings) {
+        return settings.volume().startsWith("/");
+    }
+
     /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
-    public static List<String> commandForOlderNodes(BackupSettings settings) {
+    private static List<String> commandForOlderNodes(BackupSettings settings) {
         return List.of(
                 "sh",
                 "-c",

@@ -4,6 +4,7 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.relocation.VolumeGroup;
@@ -12,12 +13,14 @@ import java.util.stream.Stream;
 
 /// Carries out the steps of a {@link ClaimPlan}. Each may be repeated.
 record ClaimChanges(ClusterClient manager) {
-    /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them.
+    /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them, or another node than
+    /// the one whose path they already use.
     ///
     /// @return whether a claim was stored
     boolean reserve(ClaimStep.Claim step) {
         VolumeGroup group = step.group();
-        if (ServiceVolumes.isPerSlot(step.volume()) || !group.dependsOnOrder()) {
+        boolean nodePath = ProjectMount.isNodePath(step.volume());
+        if (ServiceVolumes.isPerSlot(step.volume()) || !(nodePath || group.dependsOnOrder())) {
             return false;
         }
         VolumeState state =
@@ -25,9 +28,10 @@ record ClaimChanges(ClusterClient manager) {
                         manager,
                         manager.services().list(),
                         group.services().stream().map(ServiceVolumes::spec).toList());
-        // the leader finds existing data, also by tasks that have ended
+        boolean needed = state.holders(step.volume()).isEmpty() ? group.dependsOnOrder() : nodePath;
+        // the leader finds existing volumes, also by tasks that have ended
         if (state.isClaimed(step.volume())
-                || !state.holders(step.volume()).isEmpty()
+                || !needed
                 || state.services().stream().anyMatch(each -> each.mounts(step.volume()))) {
             return false;
         }

@@ -5,8 +5,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.model.ProjectMount;
-import belt.model.ServiceSpec;
-import belt.model.ServiceVolumes;
 import belt.operations.applications.bind.BindPlan;
 import belt.operations.applications.bind.BindProblem;
 import belt.operations.applications.bind.BindState;
@@ -30,28 +28,13 @@ record StackBinds(StackSpec stack, BindPlan plan) {
                         stack.services(),
                         stack.source().binds(),
                         state);
-        requireBackedUpVolumes(stack, plan);
+
         plan.notices().forEach(out::warnOnce);
         return new StackBinds(
-                stack.mapServices(spec -> plan.services().getOrDefault(spec.name(), spec)), plan);
-    }
-
-    private static void requireBackedUpVolumes(StackSpec stack, BindPlan plan) {
-        for (ServiceSpec job : stack.services().values()) {
-            if (BackupSpecs.findVolume(job)
-                    .filter(volume ->
-                            volume.contains(ProjectMount.VOLUME_INFIX)
-                                    && plan.services().values().stream()
-                                            .noneMatch(each ->
-                                                    new ServiceVolumes(each).mounts(volume)))
-                    .isPresent()) {
-                throw stack.cannotRun(
-                                ObjectName.service(job.name()),
-                                "its bind mount is not a data volume of its own")
-                        .withDetail(
-                                "for a new mount, set x-belt: {bind: data}; for other cases, see belt help bind-mounts");
-            }
-        }
+                MountBackups.resolve(
+                        stack.mapServices(spec -> plan.services().getOrDefault(spec.name(), spec)),
+                        out),
+                plan);
     }
 
     /// Warns about workers that are too old for shipped files.

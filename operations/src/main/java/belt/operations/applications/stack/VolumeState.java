@@ -8,11 +8,14 @@ import belt.client.TaskGroup;
 import belt.client.TaskSamples;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
+import belt.core.StackLabel;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
+import belt.operations.applications.bind.Bind;
 import belt.operations.applications.relocation.PlannedNode;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,7 +80,8 @@ public record VolumeState(
                     services.stream()
                             .filter(each ->
                                     unclaimed.stream()
-                                            .anyMatch(new ServiceVolumes(each.spec())::uses))
+                                                    .anyMatch(new ServiceVolumes(each.spec())::uses)
+                                            || nodePaths(each.spec()).anyMatch(unclaimed::contains))
                             .toList();
             TaskSamples tasks = manager.tasks().samples(users, Map.of());
             users.forEach(service -> addRunning(tasks, service, copies));
@@ -99,6 +103,12 @@ public record VolumeState(
         for (TaskGroup group : tasks.groups(service)) {
             TaskGroup.Key task = group.key();
             var volumes = new ServiceVolumes(service.spec().withTask(task.spec()));
+            if (task.running() && !volumes.isGlobal()) {
+                nodePaths(volumes.spec())
+                        .forEach(name ->
+                                copies.computeIfAbsent(name, _ -> new HashSet<>())
+                                        .add(task.nodeId()));
+            }
             for (ServiceVolumes.VolumeMount mount : volumes.mounts()) {
                 if (task.running() && mount.plain()) {
                     group.slots()
@@ -110,6 +120,17 @@ public record VolumeState(
                 }
             }
         }
+    }
+
+    /// The names under which the node paths that a service writes to would be claimed.
+    private static Stream<String> nodePaths(ServiceSpec spec) {
+        String stack = spec.labels().getOrDefault(StackLabel.NAME, "");
+        return spec.container().mounts().stream()
+                .filter(mount ->
+                        mount.source().startsWith("/")
+                                && !mount.readOnly()
+                                && !Mount.isSystemPath(mount.source()))
+                .map(mount -> Bind.claimOfNodePath(stack, mount.source()));
     }
 
     /// This state with the machines that are about to join.

@@ -1,0 +1,129 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.daemon.testkit.TestCluster;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.setting.BackupSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which backup jobs `belt compose` deploys, against a cluster in this process.
+class ComposeBackupsTest {
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+    private TestCluster cluster;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1);
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "30s");
+        cluster = world.served().nodes();
+        Files.writeString(folder.resolve("key"), "password");
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void write(String rest) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                secrets: {key: {file: key}}
+                x-saved: &saved {backup: {repository: /backups, password: key, keep: "${KEEP:-2}"}}
+                """
+                        + rest);
+    }
+
+    private void compose(int exit, String line) {
+        run.belt(exit, ("compose " + line).split(" "));
+    }
+
+    private List<BackupSettings> backups() {
+        return cluster.api().services().list().stream()
+                .flatMap(each -> each.spec().backup().stream())
+                .toList();
+    }
+
+    private ServiceSpec spec(String key) {
+        return cluster.api().services().require("shop_" + key).spec();
+    }
+
+    @Test
+    void jobsFollowTheDataWhicheverServicesAndProfilesAreNamed() throws IOException {
+        write(
+                """
+                volumes: {rows: {x-belt: *saved}, mail: {x-belt: *saved}}
+                services:
+                  web: {image: hello, depends_on: [db]}
+                  db: {image: hello, volumes: ["rows:/rows"]}
+                  mail:
+                    image: hello
+                    profiles: [mail]
+                    volumes: ["mail:/mail", {type: bind, source: ./spool, target: /spool, x-belt: *saved}]
+                """);
+        compose(0, "up -d --no-deps web");
+        assertThat(backups()).isEmpty();
+        compose(0, "up -d web");
+        assertThat(backups()).extracting(BackupSettings::volume).containsExactly("shop_rows");
+        compose(0, "up -d mail");
+        assertThat(backups()).hasSize(3);
+
+        run.env.put("KEEP", "5");
+        compose(0, "up -d --remove-orphans --no-deps web");
+        assertThat(backups())
+                .hasSize(3)
+                .filteredOn(each -> each.keep() == 5)
+                .extracting(BackupSettings::volume)
+                .containsExactlyInAnyOrder("shop_rows", "shop_mail");
+    }
+
+    @Test
+    void everyWritableMountCanHaveABackup() throws IOException {
+        write(
+                """
+                services:
+                  app:
+                    image: hello
+                    volumes:
+                      - ./site:/site
+                      - {type: bind, source: ./site/pages, target: /pages, x-belt: *saved}
+                      - {type: bind, source: ./pgdata, target: /pg/, x-belt: *saved}
+                      - {type: bind, source: /srv/media, target: /media, x-belt: *saved}
+                      - {type: bind, source: /srv/app.db, target: /app.db, x-belt: *saved}
+                      - {type: volume, target: /state, x-belt: *saved}
+                """);
+        compose(0, "up -d");
+        for (String job :
+                List.of(
+                        "bind-site-pages",
+                        "bind-pgdata",
+                        "host-srv-media",
+                        "host-srv-app-db",
+                        "app-state")) {
+            assertThat(spec(job + "-backup").claims(0))
+                    .hasSize(1)
+                    .isSubsetOf(new ServiceVolumes(spec("app")).used());
+        }
+        assertThat(backups()).extracting(BackupSettings::volume).doesNotHaveDuplicates();
+        compose(0, "up -d --remove-orphans");
+        assertThat(run.out).contains("nothing to do");
+
+        write(
+                "services: {app: {image: hello, volumes: [{type: bind, source: ./key, target: /key, read_only: true, x-belt: *saved}]}}");
+        compose(2, "up -d");
+        assertThat(run.err).contains("/key holds no persistent data");
+    }
+}
