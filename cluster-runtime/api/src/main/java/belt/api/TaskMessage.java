@@ -11,6 +11,7 @@ import belt.model.TaskStatus;
 import belt.model.Usage;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Task assignments and status, and the tasks' secrets, configs and resource usage.
 public sealed interface TaskMessage extends Message {
@@ -35,15 +36,30 @@ public sealed interface TaskMessage extends Message {
 
     /// @param desired the desired state
     /// @param attachments its addresses on the cluster's networks, which an earlier {@link NetworkUpdate} has described
+    /// @param container the ID of an earlier task's container that this task continues; empty for a new container
+    /// @param stopTimeout replaces the spec's grace period; null to keep it
     record AssignedTask(
             TaskId id,
             ServiceId serviceId,
             long specVersion,
             long slot,
             TaskState desired,
-            List<NetworkAttachment> attachments) {
+            List<NetworkAttachment> attachments,
+            String container,
+            @Nullable Duration stopTimeout) {
         public AssignedTask {
             attachments = List.copyOf(attachments);
+        }
+
+        /// A task with a new container.
+        public AssignedTask(
+                TaskId id,
+                ServiceId serviceId,
+                long specVersion,
+                long slot,
+                TaskState desired,
+                List<NetworkAttachment> attachments) {
+            this(id, serviceId, specVersion, slot, desired, attachments, "", null);
         }
 
         /// A task on no network of the cluster.

@@ -13,6 +13,7 @@ import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
 import belt.model.image.LoginMatch;
+import belt.model.setting.RunState;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,12 +138,29 @@ public final class ServiceClient {
     public ServiceSummary change(String name, UnaryOperator<ServiceSpec> change, Secret login) {
         return retried(() -> {
             ServiceSummary seen = require(name);
-            ServiceSpec changed = change.apply(seen.spec());
+            ServiceSpec changed = forLeader(seen.spec(), change.apply(seen.spec()));
             requireSupport(changed);
             JsonObject body = Specs.update(SpecCodec.SERVICE, seen.storedSpec(), _ -> changed);
             api.send("POST", servicePath(seen), Specs.complete(body).bytes(), registryAuth(login));
             return seen;
         });
+    }
+
+    /// An older leader cannot stop a service, and restarts one only by replacing its containers.
+    private ServiceSpec forLeader(ServiceSpec before, ServiceSpec after) {
+        if (after.stopped()) {
+            requireFeatures(after.name(), List.of(RunState.FEATURE));
+        }
+        return after.runState().isRestartOf(before.runState())
+                        && !leaderFeatures().contains(RunState.FEATURE)
+                ? after.forceUpdated()
+                : after;
+    }
+
+    private List<String> leaderFeatures() {
+        return api.find("/belt/v1/container-features")
+                .map(leader -> leader.texts("Features"))
+                .orElse(List.of());
     }
 
     /// Compares a login with the one that a service has, without sending it.
@@ -230,8 +248,7 @@ public final class ServiceClient {
             return;
         }
         var missing = new ArrayList<>(required);
-        api.find("/belt/v1/container-features")
-                .ifPresent(leader -> missing.removeAll(leader.texts("Features")));
+        missing.removeAll(leaderFeatures());
         if (!missing.isEmpty()) {
             throw new BeltException.InvalidInput(
                             ClientProblem.REFUSED,

@@ -53,7 +53,9 @@ public record ServiceSummary(
                 spec.mode().word(),
                 spec.image(),
                 service.number("ServiceStatus", "RunningTasks"),
-                counted ? service.number("ServiceStatus", "DesiredTasks") : spec.replicas(),
+                counted
+                        ? service.number("ServiceStatus", "DesiredTasks")
+                        : spec.stopped() ? 0 : spec.replicas(),
                 service.objects("Endpoint", "Ports").stream().map(PublishedPort::of).toList(),
                 spec,
                 service);
@@ -86,7 +88,7 @@ public record ServiceSummary(
         if (!isJob()) {
             return Math.max(0, desired - running);
         }
-        return awaitsFirstRun() ? 0 : completions() - completed();
+        return awaitsFirstRun() || spec.stopped() ? 0 : completions() - completed();
     }
 
     /// Completed tasks of a job. Only in lists.

@@ -167,6 +167,10 @@ public final class DockerEngine implements AutoCloseable {
         }
     }
 
+    public void rename(String id, String name) throws InterruptedException {
+        api.post("/containers/" + id + "/rename?name=" + EngineApi.encode(name), null);
+    }
+
     /// Starts a container; has no effect if it runs.
     public void start(String id) throws InterruptedException {
         api.post("/containers/" + id + "/start", null);

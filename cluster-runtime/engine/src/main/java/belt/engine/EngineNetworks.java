@@ -119,6 +119,21 @@ public final class EngineNetworks {
         api.post("/networks/" + network + "/connect", body);
     }
 
+    /// Replaces all networks of a stopped container, including those that no longer exist.
+    public void reconnect(String container, List<NewContainer.Attachment> attachments)
+            throws InterruptedException {
+        JsonNode connected =
+                api.get("/containers/" + container + "/json").at("/NetworkSettings/Networks");
+        for (var each : connected.properties()) {
+            api.post(
+                    "/networks/" + EngineApi.encode(each.getKey()) + "/disconnect",
+                    NODES.objectNode().put("Container", container).put("Force", true));
+        }
+        for (NewContainer.Attachment each : attachments) {
+            connect(each.network(), container, each.addresses());
+        }
+    }
+
     /// The endpoint settings of a container with these addresses.
     static ObjectNode endpoint(List<String> addresses) {
         ObjectNode endpoint = NODES.objectNode();

@@ -16,6 +16,10 @@ public record LogQuery(
         boolean timestamps,
         @Nullable Instant since,
         long tail) {
+    public LogQuery withoutFollow() {
+        return new LogQuery(false, stdout, stderr, timestamps, since, tail);
+    }
+
     /// Receives the lines.
     public interface Sink {
         /// One line with its newline, or a part of a very long one. May block to slow the reader down.

@@ -102,7 +102,8 @@ public final class VolumeCatalog {
         }
         JsonNode labels = container.path("Labels");
         // Labels alone do not identify a task: an image that was committed from one passes them on.
-        if (name.equals(labels.path("com.docker.swarm.task.name").asText())) {
+        if (TaskNames.findOwner(name, labels.path("com.docker.swarm.task.name").asText())
+                .isPresent()) {
             return new VolumeWriter(
                     source,
                     name,

@@ -1,6 +1,7 @@
 package belt.model;
 
 import belt.core.BeltException;
+import belt.model.setting.RunState;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +29,10 @@ public final class ContainerFeatures {
 
     /// The features of this version.
     public List<String> supported() {
-        return withOptions(
-                components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
+        List<String> ofSpecs =
+                withOptions(
+                        components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
+        return Stream.concat(ofSpecs.stream(), Stream.of(RunState.FEATURE)).toList();
     }
 
     /// The features that a manager needs to store this spec, and a node needs to run it.

@@ -11,6 +11,7 @@ import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.model.setting.Parsed;
+import belt.model.setting.RunState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +20,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A service's routes, claims, schedule, scaling and backup. The API, the store and messages between nodes encode them as labels, which all
+/// A service's routes, claims, schedule, scaling, backup and run state. The API, the store and messages between nodes encode them as labels, which all
 /// versions of belt and all Docker clients carry. This class is the only place that decodes them.
 ///
 /// It also keeps the labels as they were written, including the user's own, so that decoding and encoding never change a service.
 public final class ServiceSettings implements MapEncoded {
     private final Map<String, String> labels;
     private final Claims claims;
+    private final RunState runState;
     private final Parsed<Routing> routing;
     private final Parsed<Schedule> schedule;
     private final Parsed<ScalingPolicy> scaling;
@@ -35,6 +37,7 @@ public final class ServiceSettings implements MapEncoded {
     /// Accepts any labels; see {@link Parsed}.
     public ServiceSettings(Map<String, String> labels) {
         this.labels = Map.copyOf(labels);
+        runState = RunState.of(labels);
         claims =
                 new Claims(
                         labels.containsKey(ClaimLabel.NAME),
@@ -77,6 +80,10 @@ public final class ServiceSettings implements MapEncoded {
                         .filter(name -> !name.isEmpty())
                         .distinct()
                         .toList();
+    }
+
+    public RunState runState() {
+        return runState;
     }
 
     public Claims claims() {

@@ -9,6 +9,7 @@ import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
+import belt.model.setting.RunState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -306,6 +307,7 @@ public record ServiceSpec(
     /// This spec as a rollback restores it: if it is scaled by load, today's load counts and not that of its time.
     public ServiceSpec restoredOver(ServiceSpec present) {
         return (replicas() == 0 || present.replicas() == 0 ? this : withBounded(present.replicas()))
+                .withRunState(present.runState())
                 .withLoginOf(present);
     }
 
@@ -389,6 +391,23 @@ public record ServiceSpec(
         var changed = new HashMap<>(labels());
         changed.remove(key);
         return withLabels(changed);
+    }
+
+    public RunState runState() {
+        return settings.runState();
+    }
+
+    public ServiceSpec withRunState(RunState other) {
+        return withLabels(other.applyTo(labels()));
+    }
+
+    public boolean stopped() {
+        return runState().stopped();
+    }
+
+    /// The update that starts all tasks again, in the same containers where {@link ContainerReuse} allows it.
+    public ServiceSpec restarted() {
+        return withRunState(runState().restart(null));
     }
 
     /// The update that replaces all tasks, or runs a job again.

@@ -32,6 +32,11 @@ public record TaskStatus(
         return new TaskStatus(state, at, state.message(), "", null, List.of());
     }
 
+    /// Empty if there is no container.
+    public String containerId() {
+        return container == null ? "" : container.containerId();
+    }
+
     public TaskStatus withError(String other) {
         return new TaskStatus(state, at, message, other, container, ports);
     }

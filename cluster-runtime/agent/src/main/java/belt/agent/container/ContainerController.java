@@ -21,10 +21,14 @@ import belt.model.Mount;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
 import belt.model.PullLogin;
+import belt.model.TaskId;
 import belt.model.TaskOption;
+import belt.model.TaskStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +37,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// One task as a container. The engine holds all state: the container's name contains the task's id, so a restarted
-/// beltd finds it again.
+/// beltd finds it again. A task takes over the container of an earlier one by renaming it.
 final class ContainerController implements Controller, ContainerWatch.Watcher {
     /// Characters of a failed health check's output that are shown.
     private static final int MAX_CHECK = 200;
@@ -63,6 +67,16 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     private volatile boolean signalled;
     private volatile boolean stopping;
+    private volatile @Nullable Duration grace;
+
+    /// The task that created the container.
+    private volatile TaskId creator;
+
+    /// Finds the log after a later task has renamed the container; empty until the container exists.
+    private volatile String containerId = "";
+
+    /// An exit up to this time ended the run of an earlier task.
+    private volatile Instant inheritedAt = Instant.MIN;
 
     ContainerController(
             TaskWork work,
@@ -80,16 +94,68 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         this.projectFiles = projectFiles;
         this.startLimiter = startLimiter;
         this.networks = networks;
+        this.creator = work.id();
+        Duration requested = work.task().stopTimeout();
+        this.grace = requested == null ? work.spec().container().stopGracePeriod() : requested;
+    }
+
+    @Override
+    public void resume(TaskStatus status) {
+        containerId = status.containerId();
+        inheritedAt = status.at();
+    }
+
+    @Override
+    public void stopWithin(Duration timeout) {
+        grace = timeout;
     }
 
     @Override
     public Observation prepare() throws InterruptedException {
+        Optional<ContainerState> inherited = findInherited();
+        if (inherited.isPresent()) {
+            return takeOver(inherited.get());
+        }
         Observation created = create();
         if (has(TaskOption.CLIENT_START)) {
             // the client may start the container as soon as the task is starting
             prepareStart(require().id());
         }
         return created;
+    }
+
+    /// A container that was removed, is broken or never ran is replaced.
+    private Optional<ContainerState> findInherited() throws InterruptedException {
+        if (work.task().container().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<ContainerState> own = engine.find(work.name());
+        if (own.isPresent()) {
+            return own;
+        }
+        engine.stop(work.task().container()); // somebody may have started it manually
+        return engine.find(work.task().container()).filter(state -> state.phase().equals("exited"));
+    }
+
+    /// The rename comes last, so that the container stays with the earlier task if this one is rejected.
+    private Observation takeOver(ContainerState state) throws InterruptedException {
+        creator = TaskLabels.creator(state);
+        if (!state.name().equals(work.name())) {
+            NewContainer wanted = wanted();
+            if (!wanted.attachments().isEmpty()) {
+                engine.networks().reconnect(state.id(), wanted.attachments());
+            }
+            engine.rename(state.id(), work.name());
+        }
+        inheritedAt = Objects.requireNonNullElse(state.finishedAt(), Instant.MIN);
+        return observe(state);
+    }
+
+    private boolean awaitsRestart(ContainerState state) {
+        Instant finished = state.finishedAt();
+        return !creator.equals(work.id())
+                && state.ended()
+                && (finished == null || !finished.isAfter(inheritedAt));
     }
 
     private Observation create() throws InterruptedException {
@@ -99,6 +165,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         try {
             String id = startLimiter.within(() -> engine.create(wanted));
             made = id;
+            containerId = id;
             return new Observation(new ContainerStatus(id, 0, 0), List.of());
         } catch (BeltException.Conflict | BeltException.NotFound e) {
             // Created by an earlier attempt whose response was lost; its image may be gone.
@@ -141,7 +208,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private Optional<NameFiles> nameFiles() {
-        return networks.nameDirectory().map(directory -> new NameFiles(directory, work.id()));
+        return networks.nameDirectory().map(directory -> new NameFiles(directory, creator));
     }
 
     /// @return empty if the container keeps the engine's files
@@ -156,7 +223,14 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private List<Mount> files() throws InterruptedException {
-        return work.hasFiles() ? plan.files(work.files().place(work)) : List.of();
+        if (!work.hasFiles()) {
+            return List.of();
+        }
+        List<Mount> mounts = plan.files(work.files().place(work));
+        if (!creator.equals(work.id())) {
+            work.files().link(creator, work.id());
+        }
+        return mounts;
     }
 
     @Override
@@ -164,6 +238,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         String id = made;
         if (id == null) {
             ContainerState state = require();
+            creator = TaskLabels.creator(state);
+            if (awaitsRestart(state)) {
+                // Before the watch begins, which would otherwise report the previous exit.
+                startWithin(state.id());
+            }
             listen(state.id());
             if (state.created()) {
                 if (plan.attachments().size()
@@ -242,6 +321,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private Observation observe(ContainerState state) {
+        containerId = state.id();
         boolean runs = !state.ended() && !state.created();
         return plan.observe(state, runs ? hostPorts() : List.of());
     }
@@ -294,7 +374,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         if (container.isEmpty()) {
             exit.complete(new Exit(-1, "No such container: " + work.name(), Observation.NONE));
         } else if (container.get().ended()) {
-            watch.unwatch(container.get().id());
+            watch.unwatch(container.get().id(), this);
             networks.release(work.id());
             exit.complete(ended(container.get()));
         } else if (container.get().unhealthy() && !has(TaskOption.KEEP_UNHEALTHY)) {
@@ -386,9 +466,10 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         if (state.get().ended() || state.get().created()) {
             return observe(state.get());
         }
-        Duration grace = work.spec().task().container().stopGracePeriod();
+
         engine.stop(
-                state.get().id(), grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace);
+                state.get().id(),
+                Objects.requireNonNullElse(grace, ContainerSpec.DEFAULT_STOP_GRACE_PERIOD));
         return engine.find(work.name()).map(this::observe).orElse(Observation.NONE);
     }
 
@@ -397,8 +478,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         networks.release(work.id());
         Optional<ContainerState> state = engine.find(work.name());
         if (state.isPresent()) {
-            watch.unwatch(state.get().id());
+            creator = TaskLabels.creator(state.get());
+            watch.unwatch(state.get().id(), this);
             engine.remove(state.get().id());
+        } else if (!engine.list(TaskLabels.TASK_ID + "=" + creator).isEmpty()) {
+            return; // another task has the container, and needs its name files
         }
         nameFiles().ifPresent(NameFiles::delete);
     }
@@ -406,9 +490,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     @Override
     public void logs(LogQuery query, LogQuery.Sink sink) throws InterruptedException {
         // a task that was rejected before it had a container has written nothing
-        Optional<ContainerState> container = engine.find(work.name());
+        Optional<ContainerState> container =
+                engine.find(containerId.isEmpty() ? work.name() : containerId);
         if (container.isPresent()) {
-            engine.logs(container.get(), query, sink);
+            boolean own = container.get().name().equals(work.name());
+            engine.logs(container.get(), own ? query : query.withoutFollow(), sink);
         }
     }
 }

@@ -7,11 +7,12 @@ import belt.agent.task.Executor;
 import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskWork;
 import belt.agent.timer.Timer;
+import belt.engine.ContainerState;
 import belt.engine.DockerEngine;
 import belt.model.NodeId;
 import belt.model.TaskId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,20 +71,21 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
 
     @Override
     public void sweep(Predicate<TaskId> held) throws InterruptedException {
-        for (Map.Entry<String, Map<String, String>> found :
-                engine.list(TaskLabels.ofNode(node)).entrySet()) {
-            String task = found.getValue().getOrDefault(TaskLabels.TASK_ID, "");
-            if (!held.test(new TaskId(task))) {
+        for (var found : engine.list(TaskLabels.ofNode(node)).entrySet()) {
+            var creator = new TaskId(found.getValue().getOrDefault(TaskLabels.TASK_ID, ""));
+            ContainerState container = engine.find(found.getKey()).orElse(null);
+            if (container != null && !held.test(TaskLabels.owner(container))) {
                 LOG.info(
                         "removing container {} of task {}: not assigned to this node",
-                        found.getKey(),
-                        task);
-                engine.stop(found.getKey());
-                engine.remove(found.getKey());
+                        container.id(),
+                        TaskLabels.owner(container));
+                // By name, in case another task has taken over the container since it was
+                // inspected.
+                engine.stop(container.name());
+                engine.remove(container.name());
                 networks.nameDirectory()
-                        .filter(_ -> task.matches("\\w+"))
-                        .ifPresent(
-                                directory -> new NameFiles(directory, new TaskId(task)).delete());
+                        .filter(_ -> creator.value().matches("\\w+"))
+                        .ifPresent(directory -> new NameFiles(directory, creator).delete());
             }
         }
     }
@@ -91,12 +93,15 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
     @Override
     public List<TaskId> runningInSlot(TaskWork work, List<String> volumes)
             throws InterruptedException {
-        return engine.listRunningWith(volumes).values().stream()
-                .filter(labels ->
-                        labels.getOrDefault(TaskLabels.TASK_NAME, "")
-                                .startsWith(work.slotName() + "."))
-                .map(labels -> new TaskId(labels.getOrDefault(TaskLabels.TASK_ID, "")))
-                .toList();
+        var tasks = new ArrayList<TaskId>();
+        for (var found : engine.listRunningWith(volumes).entrySet()) {
+            if (found.getValue()
+                    .getOrDefault(TaskLabels.TASK_NAME, "")
+                    .startsWith(work.slotName() + ".")) {
+                engine.find(found.getKey()).map(TaskLabels::owner).ifPresent(tasks::add);
+            }
+        }
+        return tasks;
     }
 
     /// Stops watching; the containers continue.

@@ -71,7 +71,10 @@ final class ContainerWatch implements AutoCloseable {
             if (closed) {
                 return;
             }
-            watched.putIfAbsent(containerId, new Watched(watcher));
+            watched.merge(
+                    containerId,
+                    new Watched(watcher),
+                    (old, next) -> old.watcher.equals(watcher) ? old : next);
             if (events == null) {
                 events = engine.events(TaskLabels.TASK_ID, new Listener());
             }
@@ -85,10 +88,12 @@ final class ContainerWatch implements AutoCloseable {
         return outages.get();
     }
 
-    void unwatch(String containerId) {
+    /// Has no effect if another watcher has taken over the container.
+    void unwatch(String containerId, Watcher watcher) {
         lock.lock();
         try {
-            watched.remove(containerId);
+            watched.computeIfPresent(
+                    containerId, (_, old) -> old.watcher.equals(watcher) ? null : old);
         } finally {
             lock.unlock();
         }

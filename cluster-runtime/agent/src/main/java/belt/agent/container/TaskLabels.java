@@ -1,7 +1,10 @@
 package belt.agent.container;
 
 import belt.agent.task.TaskWork;
+import belt.engine.ContainerState;
+import belt.engine.TaskNames;
 import belt.model.NodeId;
+import belt.model.TaskId;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,6 +25,18 @@ final class TaskLabels {
         labels.put("com.docker.swarm.service.id", work.task().serviceId().value());
         labels.put("com.docker.swarm.service.name", work.spec().name());
         return labels;
+    }
+
+    /// The task that created the container. The paths of its secrets and name files contain this ID.
+    static TaskId creator(ContainerState container) {
+        return new TaskId(container.labels().getOrDefault(TASK_ID, ""));
+    }
+
+    /// The task that has the container now.
+    static TaskId owner(ContainerState container) {
+        return TaskNames.findOwner(container.name(), container.labels().getOrDefault(TASK_NAME, ""))
+                .map(TaskId::new)
+                .orElseGet(() -> creator(container));
     }
 
     static String ofNode(NodeId node) {

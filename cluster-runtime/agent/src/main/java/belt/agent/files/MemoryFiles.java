@@ -15,6 +15,7 @@ import belt.model.TaskId;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -73,6 +74,19 @@ public final class MemoryFiles implements TaskFiles {
             return home;
         } catch (ClosedByInterruptException e) {
             throw new InterruptedException("interrupted while files were written");
+        } catch (IOException e) {
+            throw unusable(e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void link(TaskId creator, TaskId task) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            delete(home(creator));
+            Files.createSymbolicLink(home(creator), Path.of(task.value()));
         } catch (IOException e) {
             throw unusable(e);
         } finally {
@@ -176,7 +190,17 @@ public final class MemoryFiles implements TaskFiles {
     public void forget(TaskId task) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            delete(home(task));
+            // A link belongs to the task that it points to.
+            for (String name : children()) {
+                Path child = folder.resolve(name);
+                String owner =
+                        Files.isSymbolicLink(child)
+                                ? Files.readSymbolicLink(child).toString()
+                                : name;
+                if (owner.equals(task.value())) {
+                    delete(child);
+                }
+            }
             releaseMemory();
         } catch (IOException e) {
             throw unusable(e);
@@ -222,7 +246,7 @@ public final class MemoryFiles implements TaskFiles {
     }
 
     private static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
+        if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         try (Stream<Path> all = Files.walk(tree)) {

@@ -1,12 +1,20 @@
 package belt.agent.task;
 
 import belt.engine.LogQuery;
+import belt.model.TaskStatus;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /// Runs one task. The task's runner calls one method at a time, except `logs`; each may be repeated after a failure or
 /// a restart of beltd, and then continues from the current state. Methods block on a virtual thread and return early
 /// when interrupted. {@link belt.core.BeltException.Unreachable} leads to a retry; any other exception fails the task.
 public interface Controller {
+    /// Passes the task's last recorded status, before any other call. Does not block.
+    default void resume(TaskStatus status) {}
+
+    /// Replaces the grace period for later calls of `stop`. Does not block.
+    default void stopWithin(Duration timeout) {}
+
     /// Fetches what the task needs and creates the container or the folder, without starting anything.
     Observation prepare() throws InterruptedException;
 

@@ -28,6 +28,9 @@ public interface TaskFiles {
     /// @throws BeltException.Unreachable if the leader cannot be reached at the moment
     Path place(TaskWork work) throws InterruptedException;
 
+    /// Makes a task's files available at the paths of the ended task that created its container.
+    default void link(TaskId creator, TaskId task) throws InterruptedException {}
+
     /// Removes the files of a task that has ended.
     void forget(TaskId task) throws InterruptedException;
 

@@ -118,6 +118,10 @@ final class TaskRunner {
             TaskState next = clamp(wanted.desired());
             if (next.after(desired)) {
                 desired = next;
+                Duration timeout = wanted.stopTimeout();
+                if (controller != null && timeout != null) {
+                    controller.stopWithin(timeout);
+                }
                 around.journal().assigned(wanted, work.spec());
                 if (!desired.before(TaskState.SHUTDOWN)) {
                     holdSlot();
@@ -288,6 +292,7 @@ final class TaskRunner {
             case ACCEPT -> reached(TaskState.ACCEPTED, null);
             case PREPARE -> {
                 reached(TaskState.PREPARING, null);
+                around.volumes().awaitContainer(work);
                 around.volumes().verify(work);
                 reached(TaskState.READY, controller.prepare());
             }

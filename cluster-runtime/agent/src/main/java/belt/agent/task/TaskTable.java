@@ -231,6 +231,7 @@ public final class TaskTable implements AutoCloseable {
         TaskStatus begin = status;
         try {
             controller = executor.controller(work);
+            controller.resume(status);
         } catch (BeltException e) {
             LOG.info("task {} rejected: {}", work.name(), e.getMessage());
             if (!status.state().terminal()) {

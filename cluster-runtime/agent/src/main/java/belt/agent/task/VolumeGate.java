@@ -49,6 +49,23 @@ final class VolumeGate {
         }
     }
 
+    /// Waits until no earlier task uses the container that this one continues.
+    void awaitContainer(TaskWork work) throws InterruptedException {
+        String container = work.task().container();
+        while (!container.isEmpty()
+                && runners.get().stream()
+                        .anyMatch(other ->
+                                !other.id().equals(work.id())
+                                        && other.work().slotName().equals(work.slotName())
+                                        && !other.status().state().terminal()
+                                        && (other.isStopping()
+                                                || other.status()
+                                                        .containerId()
+                                                        .equals(container)))) {
+            Deadline.in(POLL).pause(POLL);
+        }
+    }
+
     /// Waits until the task may start.
     ///
     /// @param starting changes the task's state to STARTING

@@ -2,18 +2,23 @@ package belt.control.dispatcher;
 
 import belt.api.TaskMessage;
 import belt.model.Cluster;
+import belt.model.ContainerReuse;
 import belt.model.LogDriver;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.model.setting.RunState;
 import belt.store.View;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's state of one node's session: what it was sent, and what is to be sent next. Used only by the
@@ -102,7 +107,53 @@ final class Session {
                         task.specVersion(),
                         task.slot(),
                         task.desired(),
-                        task.attachments()));
+                        task.attachments(),
+                        inheritedContainer(task, stored, view),
+                        stopTimeout(task, stored, view)));
+    }
+
+    private String inheritedContainer(Task task, ServiceSpec spec, View view) {
+        if (!ContainerReuse.appliesTo(spec)
+                || task.desired().terminal()
+                || !task.state().before(TaskState.RUNNING)) {
+            return "";
+        }
+        // The node's tasks come first, because a service can have far more.
+        Optional<Task> local = findHolder(task, view.tasksOn(link.nodeId()));
+        return local
+                // In a start-first move, the earlier task runs until this one does.
+                .filter(holder ->
+                                holder.state().terminal()
+                                        || holder.desired().terminal()
+                                        || task.desired() == TaskState.READY)
+                .filter(holder -> holder.desired() != TaskState.REMOVE)
+                .filter(holder ->
+                        view.spec(task.serviceId(), holder.specVersion())
+                                .filter(earlier -> ContainerReuse.isSameDefinition(earlier, spec))
+                                .isPresent())
+                .filter(_ ->
+                        spec.mode().isPerNode()
+                                || local.equals(findHolder(task, view.tasksOf(task.serviceId()))))
+                .map(holder -> holder.status().containerId())
+                .orElse("");
+    }
+
+    private static Optional<Task> findHolder(Task task, Collection<Task> candidates) {
+        return ContainerReuse.findHolder(
+                candidates.stream()
+                        .filter(other ->
+                                other.slot() == task.slot()
+                                        && other.number() < task.number()
+                                        && other.serviceId().equals(task.serviceId()))
+                        .toList());
+    }
+
+    private static @Nullable Duration stopTimeout(Task task, ServiceSpec spec, View view) {
+        return view.service(task.serviceId())
+                .map(service -> service.spec().runState())
+                .filter(state -> state.stopped() || state.isRestartOf(spec.runState()))
+                .map(RunState::stopTimeout)
+                .orElse(null);
     }
 
     /// New tasks get the cluster's log driver where their service names none.

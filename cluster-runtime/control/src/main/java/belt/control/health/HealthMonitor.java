@@ -187,7 +187,7 @@ public final class HealthMonitor implements AutoCloseable {
                     && (restore.suspendsTasks(service) || restore.suspendsSchedule(service))) {
                 continue;
             }
-            if (service.spec().job() && JobRules.isOneOff(service)) {
+            if (service.spec().stopped() || (service.spec().job() && JobRules.isOneOff(service))) {
                 continue;
             }
             ServiceFacts facts = tasks.facts(view, service, now);

@@ -11,6 +11,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
+import belt.model.setting.RunState;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -160,7 +161,7 @@ public final class ServiceOps {
     private static Service changed(Service before, ServiceSpec spec) {
         Service after = withSpec(before, spec);
         boolean forced = spec.task().forceUpdate() > before.spec().task().forceUpdate();
-        return spec.mode().isJob() && (forced || spec.schedule().isEmpty())
+        return spec.mode().isJob() && !spec.stopped() && (forced || spec.schedule().isEmpty())
                 ? after.withNextRun()
                 : after;
     }
@@ -256,7 +257,11 @@ public final class ServiceOps {
         FileReferences.check(view, spec);
         NetworkReferences.check(view, id, spec);
         RouteChecks.check(view, id, spec);
-        for (String feature : ContainerFeatures.CURRENT.requiredBy(spec.container())) {
+        var features = new ArrayList<>(ContainerFeatures.CURRENT.requiredBy(spec.container()));
+        if (spec.stopped()) {
+            features.add(RunState.FEATURE);
+        }
+        for (String feature : features) {
             for (Node manager : view.managers()) {
                 if (!manager.description().features().contains(feature)) {
                     throw SwarmTexts.managerTooOld("service", "the setting " + feature, manager);

@@ -6,6 +6,7 @@ import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
 import belt.model.Availability;
+import belt.model.ContainerReuse;
 import belt.model.Node;
 import belt.model.ServiceMode;
 import belt.model.Task;
@@ -103,8 +104,10 @@ final class JobReconciler {
         for (Slot slot : List.copyOf(slots.slots())) {
             for (Task task : List.copyOf(slot.tasks())) {
                 if (!isOfThisRun(slots, task)) {
-                    boolean ended = task.state().terminal();
-                    decisions.desire(slots, task, ended ? TaskState.SHUTDOWN : TaskState.REMOVE);
+                    boolean kept =
+                            task.state().terminal()
+                                    || ContainerReuse.appliesTo(slots.service().spec());
+                    decisions.desire(slots, task, kept ? TaskState.SHUTDOWN : TaskState.REMOVE);
                 }
             }
         }

@@ -328,6 +328,10 @@ public final class Orchestrator implements ControlLoop {
         if (state.orchestratorState.service(slots.service().id()) != slots) {
             return;
         }
+        if (slots.service().spec().stopped()) {
+            stop(state, slots, List.copyOf(whole ? slots.slots() : some));
+            return;
+        }
         switch (slots.service().spec().mode()) {
             case ServiceMode.Replicated mode -> {
                 if (!some.isEmpty() || !whole) {
@@ -349,6 +353,16 @@ public final class Orchestrator implements ControlLoop {
             }
             case ServiceMode.ReplicatedJob job -> state.jobs.reconcile(slots, job);
             case ServiceMode.GlobalJob _ -> state.jobs.reconcile(slots);
+        }
+    }
+
+    /// The slots remain, so their last tasks keep their containers.
+    private static void stop(State state, ServiceSlots slots, List<Slot> stopped) {
+        state.updater.forget(slots.service().id());
+        for (Slot slot : stopped) {
+            state.decisions
+                    .live(slot)
+                    .forEach(task -> state.decisions.desire(slots, task, TaskState.SHUTDOWN));
         }
     }
 

@@ -6,6 +6,7 @@ import belt.control.ops.TaskCapacity;
 import belt.control.slot.SlotKey;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
+import belt.model.ContainerReuse;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Task;
@@ -228,7 +229,19 @@ public final class Reaper implements ControlLoop {
                 histories.computeIfAbsent(slot(task), _ -> new ArrayList<>()).add(task);
             }
         }
-        histories.values().forEach(history -> trim(history, limit, attempts == 0 && limit > 2));
+        for (List<Task> history : histories.values()) {
+            trim(history, limit, attempts == 0 && limit > 2);
+            keepContainer(service, history);
+        }
+    }
+
+    /// A node removes a container together with the task that has it.
+    private void keepContainer(Service service, List<Task> history) {
+        if (ContainerReuse.appliesTo(service.spec())) {
+            ContainerReuse.findHolder(history)
+                    .filter(task -> task.desired() != TaskState.REMOVE)
+                    .ifPresent(task -> deletable.remove(task.number()));
+        }
     }
 
     /// A slot always keeps its newest task and its last success: without them the job would run again, or count as overdue.
@@ -262,6 +275,7 @@ public final class Reaper implements ControlLoop {
                     .skip(Math.max(0, Math.max(kept - 1, attempts)))
                     .filter(task -> task.state().terminal() && !task.equals(success))
                     .forEach(task -> deletable.add(task.number()));
+            keepContainer(job, history);
         }
     }
 

@@ -37,6 +37,9 @@ final class ScalingRule {
 
     /// Why a service is left alone whatever its load; empty if it is not.
     static Optional<String> findHold(Service service) {
+        if (service.spec().stopped()) {
+            return Optional.of("it is stopped");
+        }
         if (service.spec().replicas() == 0) {
             return Optional.of("it stays at 0 until it is scaled manually or deployed again");
         }

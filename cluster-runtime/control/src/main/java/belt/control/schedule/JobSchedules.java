@@ -90,7 +90,7 @@ public final class JobSchedules implements ControlLoop {
     private void follow(Service service) {
         service.spec()
                 .schedule()
-                .filter(_ -> !trial.suspendsSchedule(service))
+                .filter(_ -> !service.spec().stopped() && !trial.suspendsSchedule(service))
                 .ifPresent(schedule ->
                         jobs.put(
                                 service.id(),

@@ -25,7 +25,8 @@ public enum DirtyCheck {
 
     /// Compares the spec from which a task was created with the current one.
     public static DirtyCheck of(ServiceSpec made, ServiceSpec present) {
-        if (!endpoint(made).equals(endpoint(present))) {
+        if (!endpoint(made).equals(endpoint(present))
+                || present.runState().isRestartOf(made.runState())) {
             return STALE;
         }
         if (made.task().equals(present.task())) {

@@ -9,6 +9,7 @@ import belt.control.slot.SlotKey;
 import belt.control.slot.Timers;
 import belt.control.update.UpdateRun.Worker;
 import belt.model.Availability;
+import belt.model.ContainerReuse;
 import belt.model.FailureAction;
 import belt.model.Node;
 import belt.model.RestartCondition;
@@ -341,7 +342,17 @@ public final class Updater {
 
     private boolean startsFirst(ServiceSlots slots, UpdateRun run, Slot slot) {
         return run.startFirst()
+                && !isRestart(slots.service(), slot)
                 && !orchestratorState.hasExclusiveClaim(slots.service(), slot.key().number());
+    }
+
+    /// A container must stop before it can start again.
+    private boolean isRestart(Service service, Slot slot) {
+        return decisions.live(slot).stream()
+                .map(task -> orchestratorState.specOf(service, task))
+                .anyMatch(earlier ->
+                        service.spec().runState().isRestartOf(earlier.runState())
+                                && ContainerReuse.isSameDefinition(earlier, service.spec()));
     }
 
     private void stopOthers(ServiceSlots slots, Slot slot, Task keep) {

@@ -49,6 +49,9 @@ public record ServiceFacts(
     }
 
     public ServiceVerdict verdict(Instant now) {
+        if (spec.stopped()) {
+            return ServiceVerdict.HEALTHY;
+        }
         var findings = new ArrayList<Finding>();
         if (update != null && update.isPaused()) {
             findings.add(new Finding(causeOfPause(update), update.message()));

@@ -2,6 +2,7 @@ package belt.model.state;
 
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.setting.RunState;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public record Release(
     /// @param networks names by id
     public static ServiceSpec normalize(ServiceSpec spec, Map<String, String> networks) {
         return spec.withRegistryAuth(null)
+                .withRunState(RunState.INITIAL)
                 .withNetworkNames(networks)
                 .changeTask(task -> task.withForceUpdate(0));
     }

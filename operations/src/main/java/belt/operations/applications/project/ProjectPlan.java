@@ -6,6 +6,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskState;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.RunState;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.ClaimStep;
@@ -48,6 +49,7 @@ public record ProjectPlan(
             throws InterruptedException {
         Set<String> exited = DeployedProject.exited(manager, live.of(spec.name()).services());
         var counters = new HashMap<String, Long>();
+        var started = new HashMap<String, RunState>();
         var orphans = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.of(spec.name()).services()) {
             if (!spec.services().containsKey(service.name())) {
@@ -57,10 +59,11 @@ public record ProjectPlan(
                         && (!OneOff.isOne(service.spec()) || exited.contains(service.name()))) {
                     orphans.add(service);
                 }
-            } else if ((options.recreated().contains(service.name())
-                            && service.schedule().isEmpty())
-                    || exited.contains(service.name())) {
+            } else if (options.recreated().contains(service.name())
+                    && service.schedule().isEmpty()) {
                 counters.put(service.name(), service.spec().task().forceUpdate() + 1);
+            } else if (exited.contains(service.name())) {
+                started.put(service.name(), service.spec().runState().restart(null));
             }
         }
         StackPlanner.Options planning = options.planning();
@@ -70,9 +73,13 @@ public record ProjectPlan(
                 planner.plan(
                         manager,
                         spec.mapServices(service ->
-                                service.changeTask(task ->
-                                        task.withForceUpdate(
-                                                counters.getOrDefault(service.name(), 0L)))),
+                                service.withRunState(
+                                                started.getOrDefault(
+                                                        service.name(), RunState.INITIAL))
+                                        .changeTask(task ->
+                                                task.withForceUpdate(
+                                                        counters.getOrDefault(
+                                                                service.name(), 0L)))),
                         live,
                         new StackPlanner.Options(
                                 prune ? StackPlan.Leftovers.KEEP : planning.leftovers(),

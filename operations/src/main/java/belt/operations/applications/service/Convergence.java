@@ -248,6 +248,10 @@ public final class Convergence {
 
         boolean isOver(ServicePoll poll, ServiceSummary now, Progress progress) {
             name = now.name();
+            if (now.spec().stopped()) {
+                progress.done(name, "stopped");
+                return true;
+            }
             Optional<String> next = JobRun.findNext(now);
             if (next.isPresent()) {
                 if (begun.equals(Instant.MIN)) {

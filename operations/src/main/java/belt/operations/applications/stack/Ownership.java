@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.model.ServiceSpec;
+import belt.model.setting.RunState;
 import java.util.function.Consumer;
 
 /// How much of an existing service a file controls.
@@ -16,6 +17,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);
 
     /// Everything, as with `docker stack deploy`, except autoscaled replicas. The counter that forces new tasks never decreases.
+    /// A stopped service is started.
     record Whole() implements Ownership {
         @Override
         public ServiceSpec initial(ServiceSpec file) {
@@ -24,7 +26,10 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
 
         @Override
         public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
+            RunState state = live.runState();
+            boolean start = state.stopped() || file.runState().isRestartOf(state);
             return file.keepingScaled(live.replicas())
+                    .withRunState(start ? state.restart(null) : state)
                     .changeTask(task ->
                             task.withForceUpdate(
                                     Math.max(task.forceUpdate(), live.task().forceUpdate())));

@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.model.ServiceSpec;
+import belt.model.setting.RunState;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
@@ -21,7 +22,10 @@ public final class Reconciler {
     public record Result(ServiceSpec live, ServiceSpec spec, List<String> foreign) {
         /// The removed and added values, a line each; empty if nothing changes.
         public List<Phrase> lines() {
-            return SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
+            List<Phrase> lines = SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
+            return lines.isEmpty() && spec.runState().isRestartOf(live.runState())
+                    ? List.of(Phrase.of("service.start", "start again"))
+                    : lines;
         }
 
         /// The same difference in a few words for each setting.
@@ -44,7 +48,7 @@ public final class Reconciler {
     }
 
     static ServiceSpec withoutMarks(ServiceSpec spec) {
-        return spec.withLabels(withoutMarks(spec.labels()));
+        return spec.withLabels(withoutMarks(spec.labels())).withRunState(RunState.INITIAL);
     }
 
     public static Map<String, String> withoutMarks(Map<String, String> labels) {

@@ -41,6 +41,7 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
                     && !ReleaseState.isSame(
                             job, current.spec().withNetworkNames(live.networkNames()))
                     && wanted.task().forceUpdate() <= current.spec().task().forceUpdate()
+                    && !wanted.runState().isRestartOf(current.spec().runState())
                     && ServiceOutcome.hasCompleted(tasks, current)) {
                 skipped.add(job);
                 kept.put(job.name(), current.spec());

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Follows the logs of a service or task across updates, restarts and reconnections of nodes.
 ///
-/// Each task has its own subscription. A subscription can end before its task does, because the container has not started yet or the
+/// Each container has its own subscription. A subscription can end before its task does, because the container has not started yet or the
 /// node has disconnected. It is then reopened after the last timestamp that was received, so that no line is lost or repeated.
 ///
 /// One thread calls {@link #run}. The dispatcher's thread only writes the volatile fields of a subscription.
@@ -37,6 +38,7 @@ final class LogFollower {
     private final @Nullable TaskId onlyTask;
     private final Instant startedAt;
     private final Map<TaskId, Subscription> subscriptions = new LinkedHashMap<>();
+    private final Map<String, Subscription> byLog = new HashMap<>();
     private volatile int taskCount = 1;
 
     /// @param onlyTask null to follow all current and future tasks of the service
@@ -69,6 +71,7 @@ final class LogFollower {
             boolean wasComplete = false;
             while (leading.getAsBoolean()) {
                 subscriptions.values().removeIf(Subscription::isObsolete);
+                byLog.values().removeIf(Subscription::isObsolete);
                 subscriptions.values().forEach(Subscription::openIfNeeded);
                 // Checked twice, because a job creates its next task just after the last one ended.
                 boolean complete = isComplete();
@@ -108,11 +111,31 @@ final class LogFollower {
         if (task.serviceId().equals(service) && (onlyTask == null || onlyTask.equals(task.id()))) {
             Subscription subscription =
                     subscriptions.computeIfAbsent(task.id(), _ -> new Subscription(task, tail));
+            if (!task.state().before(TaskState.STARTING)) {
+                Subscription shared = byLog.putIfAbsent(logOf(task), subscription);
+                if (shared != null && !shared.task.id().equals(task.id())) {
+                    if (task.number() < shared.task.number()) {
+                        subscriptions.remove(task.id());
+                        return;
+                    }
+                    subscription.cancel();
+                    subscription = shared;
+                    subscriptions.remove(shared.task.id());
+                    subscriptions.put(task.id(), shared);
+                    shared.openedAfterExit = false;
+                }
+            }
             taskCount = subscriptions.size();
             subscription.task = task;
             subscription.removed = false;
             subscription.openIfNeeded();
         }
+    }
+
+    /// Identifies a task's log. Tasks that run in the same container share it.
+    static String logOf(Task task) {
+        String container = task.status().containerId();
+        return container.isEmpty() ? task.id().value() : container;
     }
 
     private boolean isComplete() {
@@ -128,6 +151,7 @@ final class LogFollower {
     private final class Subscription implements LogSource.Sink {
         private final long tail;
         private volatile Task task;
+        private volatile TaskId openedFor;
         private long number;
         private boolean openedBefore;
         private boolean openedAfterExit;
@@ -139,6 +163,7 @@ final class LogFollower {
         Subscription(Task task, long tail) {
             this.task = task;
             this.tail = tail;
+            this.openedFor = task.id();
         }
 
         boolean isObsolete() {
@@ -167,6 +192,7 @@ final class LogFollower {
                             since(),
                             openedBefore ? -1 : tail);
             openedBefore = true;
+            openedFor = task.id();
             openedAfterExit = task.state().terminal();
             open = true;
             number = source.open(Map.of(node, List.of(task.id())), List.of(), next, this);
@@ -205,7 +231,7 @@ final class LogFollower {
         @Override
         public void end(List<String> missing) {
             if (missing.isEmpty()) {
-                lines.flush(task.id());
+                lines.flush(openedFor);
             }
             errors = List.copyOf(missing);
             open = false;

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +148,7 @@ public final class LogsApi {
             throws IOException, InterruptedException {
         Map<NodeId, List<TaskId>> byNode = new HashMap<>();
         List<String> missing = new ArrayList<>();
+        Map<String, Task> byLog = new LinkedHashMap<>();
         long unscheduled = 0;
         for (Task task : selection.tasks()) {
             NodeId node = task.nodeId();
@@ -155,8 +157,12 @@ public final class LogsApi {
                     missing.add("task " + task.id() + " has not been scheduled");
                 }
             } else if (!task.state().before(TaskState.STARTING)) {
-                byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(task.id());
+                byLog.merge(
+                        LogFollower.logOf(task), task, (a, b) -> a.number() > b.number() ? a : b);
             }
+        }
+        for (Task task : byLog.values()) {
+            byNode.computeIfAbsent(task.nodeId(), _ -> new ArrayList<>()).add(task.id());
         }
         if (unscheduled > MAX_NAMED_TASKS) {
             missing.add("%d tasks in total have not been scheduled".formatted(unscheduled));

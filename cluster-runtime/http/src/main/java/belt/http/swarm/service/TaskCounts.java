@@ -16,10 +16,10 @@ public final class TaskCounts {
 
     public static ServiceJson.Counts of(View view, Service service) {
         if (service.spec().mode() instanceof ServiceMode.Replicated(long replicas)
-                && replicas > view.nodes().size()) {
+                && (replicas > view.nodes().size() || service.spec().stopped())) {
             return new ServiceJson.Counts(
                     view.countOf(service.id(), TaskState.RUNNING) - unheard(view, service),
-                    replicas,
+                    service.spec().stopped() ? 0 : replicas,
                     0);
         }
         long running = 0;
@@ -45,7 +45,7 @@ public final class TaskCounts {
                     new ServiceJson.Counts(running, concurrent, completed); // 0/1 (1/1 completed)
             // the docker command adds up both: 0/0 (4/4 completed)
             case ServiceMode.GlobalJob() ->
-                    new ServiceJson.Counts(running, wanted - completed, completed);
+                    new ServiceJson.Counts(running, Math.max(0, wanted - completed), completed);
         };
     }
 
