@@ -81,8 +81,9 @@ class ComposeDataTest {
         compose(0, "rollback -y");
         assertThat(database().claims(1)).isEqualTo(volumes);
 
-        up(0, "db: {image: 'belt.internal/db:3'}");
-        assertThat(world.run().err).contains("the new image has no volume at /data");
+        up(10, "db: {image: 'belt.internal/db:3'}");
+        assertThat(world.run().err).contains("no volume instead of volume " + volumes.getFirst());
+        compose(0, "up -d --accept-risk data-loss");
         assertThat(database().container().mounts()).isEmpty();
         compose(0, "rollback -y");
         assertThat(database().claims(1)).isEqualTo(volumes);

@@ -157,7 +157,7 @@ class ReleasesTest {
     }
 
     @Test
-    void aDetachedDeploymentWhoseTasksFailIsSkipped() throws IOException {
+    void aDetachedDeploymentIsAReleaseEvenIfItsTasksFail() throws IOException {
         tasks.exit(FakeTask.ofService("shop_broken"), 3);
         deploy("services: {web: {image: 'app:1'}}");
         deploy(
@@ -167,8 +167,10 @@ class ReleasesTest {
                 () -> api.tasks().list(Map.of()),
                 all -> all.stream().anyMatch(task -> task.state() == TaskState.FAILED));
         deploy("services: {web: {image: 'app:3'}}");
+
         rollBack(0);
-        assertThat(spec("web").image()).isEqualTo("app:1");
+
+        assertThat(spec("web").image()).isEqualTo("app:2");
     }
 
     @Test

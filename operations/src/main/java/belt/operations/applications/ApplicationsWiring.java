@@ -97,6 +97,7 @@ public final class ApplicationsWiring {
                 access.apis(),
                 context.out(),
                 context.interrupts(),
+                access.polling(),
                 convergence(),
                 new Images(context.out(), logins, context.environment().clock()),
                 imageDelivery(),

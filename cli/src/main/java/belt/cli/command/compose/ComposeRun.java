@@ -76,6 +76,10 @@ final class ComposeRun implements Command {
                     .withDetail(
                             "define the mount or port in an override file, and add the file with -f");
         }
+        return DeployRun.replanning(call, () -> deploy(call));
+    }
+
+    private int deploy(Call call) throws InterruptedException {
         DeployOptions.Planned planned =
                 deploy.plan(call, project, List.of(call.argument(0)), false, Map.of());
         String service = ServiceName.of(planned.project().spec().name(), call.argument(0));

@@ -59,6 +59,10 @@ final class ComposeUp implements Command {
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
         KeyExposureGuard.offerFix(call);
+        return DeployRun.replanning(call, () -> deploy(call));
+    }
+
+    private int deploy(Call call) throws InterruptedException {
         DeployOptions.Planned planned =
                 deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));
         StackSpec spec = planned.project().spec();

@@ -79,7 +79,7 @@ final class DeployOptions {
             }
             application =
                     Application.read(
-                            call.io().environment(),
+                            project.environment(call),
                             call.out(),
                             compose.name(),
                             compose,

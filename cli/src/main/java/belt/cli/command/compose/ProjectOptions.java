@@ -115,7 +115,8 @@ final class ProjectOptions {
                 true);
     }
 
-    private Environment environment(Call call) {
+    /// The environment with the project name and profiles of the command line.
+    Environment environment(Call call) {
         Environment own = call.io().environment();
         Environment named =
                 call.find(name)

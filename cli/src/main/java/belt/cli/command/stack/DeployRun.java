@@ -6,6 +6,7 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.PlanReview;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
+import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Application;
@@ -14,6 +15,7 @@ import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
@@ -71,6 +73,7 @@ public final class DeployRun {
                         .binding(plan.inputs())
                         .showing(call.out()::announce)
                         .checking(deployment::prepare)
+                        .guarded(() -> deployment.confirmDataChanges(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
         return questions
@@ -88,6 +91,20 @@ public final class DeployRun {
                     openedPorts = ports.update(this::askToOpen, lock(call));
                     return afterwards.run();
                 });
+    }
+
+    /// Plans and deploys again if the command had to wait for another deployment. A saved plan is never replaced.
+    public static int replanning(Call call, Execution.Work deployment) throws InterruptedException {
+        while (true) {
+            try {
+                return deployment.run();
+            } catch (BeltException.Conflict e) {
+                if (e.code() != StackProblem.OUTDATED || PlanReview.CURRENT.isBound()) {
+                    throw e;
+                }
+                call.out().say(e.getMessage() + "; planning again");
+            }
+        }
     }
 
     /// `-y` is not consent.

@@ -5,6 +5,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.model.Dialect;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.RollbackPlanner;
@@ -48,9 +49,7 @@ public final class RollbackRun {
                                     call,
                                     plan,
                                     StackPlan.deployed(plan.steps()),
-                                    call.has(detach)
-                                            ? DeploymentWait.Until.ACCEPTED
-                                            : DeploymentWait.Until.CONVERGED);
+                                    call.has(detach) ? DeploymentWait.Until.ACCEPTED : until(plan));
                             call.out().result(Result.of("stack", stack, "rolled back"), stack);
                             call.out().next("belt stack services " + stack);
                             return Exit.DONE;
@@ -64,5 +63,13 @@ public final class RollbackRun {
                             "the rollback makes " + Risks.named(ports) + " public again",
                             Risk.EXPOSE);
         }
+    }
+
+    /// The containers of a project may exit, so its rollback waits for no more than `compose up -d` did.
+    private static DeploymentWait.Until until(StackPlan plan) {
+        return plan.services()
+                        .anyMatch(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
+                ? DeploymentWait.Until.STARTED
+                : DeploymentWait.Until.CONVERGED;
     }
 }

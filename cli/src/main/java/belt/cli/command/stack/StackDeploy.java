@@ -73,6 +73,11 @@ public final class StackDeploy implements Command {
                         name,
                         compose.read(call),
                         call.has(registryAuth));
+        return DeployRun.replanning(call, () -> deploy(call, name, application));
+    }
+
+    private int deploy(Call call, String name, Application application)
+            throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         var options =
                 new StackPlanner.Options(

@@ -3,6 +3,7 @@ package belt.cli.command.up;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
+import belt.cli.command.stack.DeployRun;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.stack.StackPlan;
@@ -80,15 +81,13 @@ final class UpRounds {
     Optional<Applied> run() throws InterruptedException {
         try {
             while (true) {
-                Comparison plan = compare();
-                Deployment deployment = new UpWiring(context).deployment(file, compose, plan);
-                // --plan needs no credentials, so it asks for no prices
-                Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
-                execution(plan, deployment, quote).run(() -> execute(plan, deployment, quote));
+                int before = executed.size();
+                DeployRun.replanning(call, this::runRound);
                 if (executed.isEmpty()) {
                     return Optional.empty();
                 }
-                if (plan.whole() || plan.steps().isEmpty()) {
+                Comparison plan = executed.getLast();
+                if (executed.size() == before || plan.whole() || plan.steps().isEmpty()) {
                     return Optional.of(applied());
                 }
             }
@@ -98,6 +97,14 @@ final class UpRounds {
                 call.workspace().removeIfEmpty();
             }
         }
+    }
+
+    private int runRound() throws InterruptedException {
+        Comparison plan = compare();
+        Deployment deployment = new UpWiring(context).deployment(file, compose, plan);
+        // --plan needs no credentials, so it asks for no prices
+        Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
+        return execution(plan, deployment, quote).run(() -> execute(plan, deployment, quote));
     }
 
     private Comparison compare() throws InterruptedException {
@@ -196,6 +203,7 @@ final class UpRounds {
                     }
                 })
                 .checking(deployment::prepare)
+                .guarded(() -> deployment.confirmDataChanges(call.risks()))
                 .guarded(
                         new RelocationGuard(call, plan.risks().relocation()),
                         RelocationGuard::confirm)

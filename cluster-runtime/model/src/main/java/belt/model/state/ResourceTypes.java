@@ -29,7 +29,7 @@ public final class ResourceTypes {
                     GroupStatus.KIND,
                     HostCertificate.KIND,
                     HttpsKeyRotation.KIND,
-                    ImageChecks.KIND,
+                    ImageTags.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,

@@ -11,17 +11,30 @@ import java.util.stream.Stream;
 ///
 /// @param earlier the oldest first
 /// @param deployment the id of the latest deployment or rollback; no other one may continue
-/// @param finished whether it has executed all its steps
-/// @param changed the services that it has created, changed or removed
+/// @param finished whether it has succeeded
+/// @param changed the services that it has created, changed or removed; only version 0.3.0 reads them
 /// @param prerequisites those of the current release
 /// @param skippedJobs the jobs of the current release that a rollback did not restore, because that would have run them again
+/// @param currentSaved whether the last of `earlier` is still the current release, which `compose down` saved before it removed services
+/// @param running whether the deployment is executing its steps, or was killed while it did
 public record StackReleases(
         List<Release> earlier,
         String deployment,
         boolean finished,
         List<String> changed,
         List<Release.Prerequisite> prerequisites,
-        List<ServiceSpec> skippedJobs) {
+        List<ServiceSpec> skippedJobs,
+        boolean currentSaved,
+        boolean running,
+        Origin origin) {
+    /// Where the latest deployment came from.
+    ///
+    /// @param directory the project directory on the operator's computer; empty if unknown
+    /// @param nameOverridden whether `-p` or the environment named the project
+    public record Origin(String directory, boolean nameOverridden) {
+        public static final Origin UNKNOWN = new Origin("", false);
+    }
+
     public static final ResourceType<StackReleases> KIND =
             new ResourceType<>(
                     "stack-releases",
@@ -34,9 +47,34 @@ public record StackReleases(
 
     public StackReleases {
         earlier = List.copyOf(earlier);
+        currentSaved = currentSaved && !earlier.isEmpty();
         changed = List.copyOf(changed);
         prerequisites = List.copyOf(prerequisites);
         skippedJobs = List.copyOf(skippedJobs);
+    }
+
+    public StackReleases(
+            List<Release> earlier,
+            String deployment,
+            boolean finished,
+            List<String> changed,
+            List<Release.Prerequisite> prerequisites,
+            List<ServiceSpec> skippedJobs) {
+        this(
+                earlier,
+                deployment,
+                finished,
+                changed,
+                prerequisites,
+                skippedJobs,
+                /* currentSaved= */ false,
+                /* running= */ false,
+                Origin.UNKNOWN);
+    }
+
+    /// The releases before the current one, the oldest first.
+    public List<Release> replaced() {
+        return currentSaved ? earlier.subList(0, earlier.size() - 1) : earlier;
     }
 
     /// The specs whose images, secrets and configs must be kept.
@@ -46,7 +84,7 @@ public record StackReleases(
 
     /// The release that a rollback restores.
     public Optional<Release> findPrevious() {
-        return earlier.reversed().stream().findFirst();
+        return replaced().reversed().stream().findFirst();
     }
 
     /// Drops the oldest releases until the rest is within the limits.
@@ -62,23 +100,65 @@ public record StackReleases(
                         finished,
                         changed,
                         prerequisites,
-                        skippedJobs)
+                        skippedJobs,
+                        currentSaved,
+                        running,
+                        origin)
                 .bounded();
     }
 
-    public StackReleases withDeployment(String id, boolean hasFinished) {
-        return new StackReleases(earlier, id, hasFinished, changed, prerequisites, skippedJobs);
+    /// The state after a rollback or removal has taken over.
+    public StackReleases withDeployment(String id) {
+        return new StackReleases(
+                earlier,
+                id,
+                finished,
+                changed,
+                prerequisites,
+                skippedJobs,
+                currentSaved,
+                /* running= */ false,
+                origin);
+    }
+
+    public StackReleases withFinished(boolean succeeded) {
+        return new StackReleases(
+                earlier,
+                deployment,
+                succeeded,
+                changed,
+                prerequisites,
+                skippedJobs,
+                currentSaved,
+                /* running= */ false,
+                origin);
+    }
+
+    public StackReleases withCurrentSaved(Release current) {
+        return new StackReleases(
+                Stream.concat(replaced().stream(), Stream.of(current)).toList(),
+                deployment,
+                finished,
+                changed,
+                prerequisites,
+                skippedJobs,
+                /* currentSaved= */ true,
+                running,
+                origin);
     }
 
     /// The state after a complete rollback: the previous release is the current one.
     public StackReleases rolledBack() {
-        Release restored = earlier.getLast();
+        Release restored = replaced().getLast();
         return new StackReleases(
-                earlier.subList(0, earlier.size() - 1),
+                earlier.subList(0, replaced().size() - 1),
                 deployment,
-                true,
+                /* finished= */ true,
                 List.of(),
                 restored.prerequisites(),
-                restored.jobs());
+                restored.jobs(),
+                /* currentSaved= */ false,
+                /* running= */ false,
+                origin);
     }
 }

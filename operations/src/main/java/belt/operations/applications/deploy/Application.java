@@ -4,13 +4,16 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.Dialect;
 import belt.model.ServiceName;
+import belt.model.state.StackReleases;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ProjectContext;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackChecks;
@@ -85,7 +88,18 @@ public final class Application {
                 compose,
                 spec,
                 logins,
-                new StackPlanner(out, new Images(out, logins, environment.clock())),
+                new StackPlanner(
+                        out,
+                        new Images(out, logins, environment.clock()),
+                        new ProjectContext(
+                                new StackReleases.Origin(
+                                        compose.directory().toString(),
+                                        environment
+                                                .variable(ProjectReader.NAME_VARIABLE)
+                                                .isPresent()),
+                                compose.inactiveServices().stream()
+                                        .map(key -> ServiceName.of(name, key))
+                                        .collect(Collectors.toSet()))),
                 Restarts.ALWAYS);
     }
 

@@ -72,7 +72,7 @@ public final class Deployer {
                 builds.check(all.builds());
             }
         }
-        return new Deployment(plans, runs.get(), nodes.exist() && !nodes.change());
+        return new Deployment(plans, runs.get(), nodes);
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

@@ -4,27 +4,36 @@ import belt.core.BeltException;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 
 /// Plans that have passed the checks of {@link Deployer}. Used once, by one thread.
 public final class Deployment {
     private final List<StackPlan> plans;
     private final StackRun run;
-    private final boolean nodesReady;
+    private final Deployer.Nodes nodes;
 
-    Deployment(List<StackPlan> plans, StackRun run, boolean nodesReady) {
+    Deployment(List<StackPlan> plans, StackRun run, Deployer.Nodes nodes) {
         this.plans = List.copyOf(plans);
         this.run = run;
-        this.nodesReady = nodesReady;
+        this.nodes = nodes;
     }
 
     /// Verifies that the images are available and reports their volumes, before the operator confirms. Nodes may pull images, so a dry
     /// run omits this. Images that depend on a build or on new nodes are inspected later, before the first object of their stack changes.
     public void prepare() throws InterruptedException {
-        if (nodesReady) {
+        if (nodes.exist() && !nodes.change()) {
             for (StackPlan plan : plans) {
                 run.inspectExistingImages(plan);
             }
+        }
+    }
+
+    /// Asks for the risk `data-loss` if a service would see other data than before. Call this after {@link #prepare}.
+    public void confirmDataChanges(Risks risks) throws InterruptedException {
+        if (nodes.exist()) {
+            run.confirmDataChanges(plans, change -> risks.acceptByName(change, Risk.DATA_LOSS));
         }
     }
 

@@ -1,5 +1,6 @@
 package belt.operations.applications.deploy;
 
+import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.operations.Progress;
@@ -43,6 +44,23 @@ public record DeploymentWait(
         if (until == Until.ACCEPTED || services.isEmpty()) {
             return;
         }
+        try {
+            awaitServices(plans, services, until, changed, progress);
+        } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
+            for (StackPlan plan : plans) {
+                plan.recordFailure(apis, out, e);
+            }
+            throw e;
+        }
+    }
+
+    private void awaitServices(
+            List<StackPlan> plans,
+            Collection<String> services,
+            Until until,
+            boolean changed,
+            Progress progress)
+            throws InterruptedException {
         if (until == Until.CONVERGED) {
             convergence.await(List.copyOf(services), progress, !changed);
         } else {

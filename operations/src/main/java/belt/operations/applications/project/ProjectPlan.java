@@ -187,8 +187,6 @@ public record ProjectPlan(
                 .filter(step ->
                         switch (step) {
                             case StackStep.Keep _ -> false;
-                            case ImageStep.RecordImageCheck check ->
-                                    deployed.contains(check.service());
                             case ImageStep.BuildImage build ->
                                     images.contains(build.build().image());
                             case ServiceStep.Await wait ->

@@ -5,9 +5,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.model.TaskState;
-import belt.model.UpdateStatus;
 import java.util.List;
-import java.util.Optional;
 
 /// What became of a service's current spec, without waiting for it.
 public final class ServiceOutcome {
@@ -18,27 +16,21 @@ public final class ServiceOutcome {
         return manager.tasks()
                 .upToDate(
                         services.stream()
-                                .filter(each ->
-                                        each.isJob()
-                                                || each.running() == 0
-                                                || Convergence.isUpdating(each))
+                                .filter(each -> each.isJob() || each.running() == 0)
                                 .toList());
     }
 
-    /// Whether its update was paused or rolled back, or its tasks fail. A completed update remains a success if tasks fail later.
-    public static boolean hasFailed(TaskSamples upToDate, ServiceSummary service) {
-        Optional<UpdateStatus> update = service.updateStatus();
-        if (service.schedule().isPresent() || hasCompleted(upToDate, service)) {
-            return false;
+    /// Whether a job's current run is starting or running. A job that cannot start, or that waits for a retry, is not.
+    public static boolean isRunning(TaskSamples upToDate, ServiceSummary job) {
+        JobRun run = JobRun.of(job, upToDate);
+        if (run.open().isEmpty()) {
+            return run.completed() < run.wanted();
         }
-        if (update.isPresent() && update.get().state() != UpdateStatus.State.UPDATING) {
-            return update.get().state() != UpdateStatus.State.COMPLETED;
-        }
-        if (update.isEmpty() && service.running() > 0) {
-            return false;
-        }
-        return upToDate.of(service).stream()
-                .anyMatch(task -> !task.stranded() && !task.status().error().isEmpty());
+        return run.open().stream()
+                .anyMatch(task ->
+                        task.running()
+                                ? !task.stranded()
+                                : !task.state().terminal() && run.error().isEmpty());
     }
 
     /// Whether deploying it runs it once: a job without a schedule, or a service that has exited successfully and is not restarted.

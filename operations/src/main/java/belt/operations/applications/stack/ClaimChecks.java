@@ -192,23 +192,4 @@ record ClaimChecks(VolumeState state) {
                                                             + label));
         };
     }
-
-    /// Warns when a directory gets another volume, as after a volume was renamed in the file.
-    Stream<String> replacedVolumes(ServiceVolumes service) {
-        return state.findService(service.service()).stream()
-                .flatMap(live -> live.mounts().stream())
-                .filter(old -> state.isClaimed(old.volume()) && !service.mounts(old.volume()))
-                .flatMap(old ->
-                        service.mounts().stream()
-                                .filter(mount -> mount.target().equals(old.target()))
-                                .filter(mount ->
-                                        !ServiceVolumes.matches(old.volume(), mount.volume()))
-                                .map(mount ->
-                                        "%s will no longer see its data in %s: volume %s replaces %s, which is kept"
-                                                .formatted(
-                                                        service.service(),
-                                                        old.target(),
-                                                        mount.volume(),
-                                                        old.volume())));
-    }
 }

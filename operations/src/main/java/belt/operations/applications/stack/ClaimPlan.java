@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
+import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.UpdateOrder;
@@ -131,7 +132,13 @@ public record ClaimPlan(
             exclusive.forEach(
                     mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
             checks.requireSingleWriter(service, request, claimed);
-            checks.replacedVolumes(service).forEach(notices::add);
+            if (request.origin() == ClaimRequest.Origin.COMMAND
+                    || !service.spec().dialect().has(Dialect.Rule.CONFIRMED_DATA_CHANGES)) {
+                state.findService(service.service()).stream()
+                        .flatMap(live -> DataChange.between(live.spec(), service.spec()).stream())
+                        .filter(change -> state.isClaimed(change.before().source()))
+                        .forEach(change -> notices.add(change.text()));
+            }
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
                 if (state.enforcesClaims()) {

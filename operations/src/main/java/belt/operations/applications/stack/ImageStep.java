@@ -1,12 +1,13 @@
 package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
+import belt.model.ServiceSpec;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /// Steps that build, upload or inspect the images of a stack.
@@ -66,11 +67,26 @@ public sealed interface ImageStep extends StackStep {
         }
     }
 
-    /// Starts the next interval of a service's periodic pull policy.
-    record RecordImageCheck(String service, Duration interval) implements ImageStep, Bookkeeping {
+    /// Records what the tags of these services mean.
+    ///
+    /// @param pulled the tags that the deployment has pulled on request
+    record RecordTags(List<ServiceSpec> specs, Set<String> pulled)
+            implements ImageStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.images().recordCheck(run.manager(), service, interval);
+            run.images()
+                    .recordTags(
+                            run.manager(),
+                            specs.stream().map(spec -> run.complete(spec, "")).toList(),
+                            pulled);
+        }
+    }
+
+    /// Points tags at the images that a rollback restores, so that the next deployment keeps them.
+    record RestoreTags(List<ServiceSpec> specs) implements ImageStep, Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            new TagRecorder(run.manager()).restored(specs);
         }
     }
 }

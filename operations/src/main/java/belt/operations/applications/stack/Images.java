@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ImageDistribution;
-import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
@@ -10,18 +9,15 @@ import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
-import belt.model.state.ImageChecks;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Resolves the images of a stack's services to the registries' current digests, so that all nodes run the same. A
-/// service whose image is written as before keeps its digest where no registry is asked or none answers.
+/// service gets one of the {@link KnownImages} where no registry is asked or none answers.
 public final class Images {
     /// When a registry is asked for the services that have the default {@link PullPolicy}.
     public enum Resolve {
@@ -61,76 +57,56 @@ public final class Images {
         return logins;
     }
 
-    /// The steps for the services with a periodic policy whose images have to be checked now.
-    List<ImageStep.RecordImageCheck> dueChecks(
-            ClusterClient manager, StackSpec stack, LiveStack live) {
-        List<ImageStep.RecordImageCheck> all = checks(stack);
-        if (all.isEmpty()) {
-            return all;
-        }
-        ImageChecks done =
-                manager.resources()
-                        .find(ImageChecks.KIND, ImageChecks.NAME)
-                        .orElse(ImageChecks.NONE);
-        return all.stream()
-                .filter(check ->
-                        done.isDue(check.service(), check.interval(), clock.instant())
-                                || findUnchanged(
-                                                live,
-                                                Objects.requireNonNull(
-                                                        stack.services().get(check.service())))
-                                        .isEmpty())
-                .toList();
+    /// The images that their pull policies require a registry to deliver now.
+    Set<String> demanded(StackSpec stack, KnownImages known) {
+        return stack.services().values().stream()
+                .filter(spec ->
+                        switch (stack.source().pull(spec.name())) {
+                            case PullPolicy.Periodic(Duration interval) ->
+                                    known.tags()
+                                            .entry(spec.image())
+                                            .isDue(interval, clock.instant());
+                            case PullPolicy.Fixed policy -> policy == PullPolicy.Fixed.ALWAYS;
+                        })
+                .map(ServiceSpec::image)
+                .collect(Collectors.toSet());
     }
 
-    static List<ImageStep.RecordImageCheck> checks(StackSpec stack) {
-        var checks = new ArrayList<ImageStep.RecordImageCheck>();
-        for (String service : stack.services().keySet()) {
-            if (stack.source().pull(service) instanceof PullPolicy.Periodic(Duration interval)) {
-                checks.add(new ImageStep.RecordImageCheck(service, interval));
-            }
-        }
-        return checks;
+    /// The step that records the tags that are new or pulled.
+    static StackStep recording(StackSpec stack, KnownImages known, Set<String> pulled) {
+        return new ImageStep.RecordTags(
+                stack.services().values().stream()
+                        .filter(spec ->
+                                pulled.contains(KnownImages.tag(spec))
+                                        || !known.tags().entry(KnownImages.tag(spec)).isPresent())
+                        .toList(),
+                pulled);
     }
 
-    /// Older managers cannot store the time, so every deployment checks.
-    void recordCheck(ClusterClient manager, String service, Duration interval) {
-        if (manager.resources().supports(ImageChecks.KIND)) {
-            manager.resources()
-                    .change(
-                            ImageChecks.KIND,
-                            ImageChecks.NAME,
-                            stored ->
-                                    Optional.of(
-                                            stored.orElse(ImageChecks.NONE)
-                                                    .with(service, interval, clock.instant())));
-        }
+    void recordTags(ClusterClient manager, List<ServiceSpec> specs, Set<String> pulled) {
+        var tags = new TagRecorder(manager);
+        tags.pulled(
+                specs.stream().filter(spec -> pulled.contains(KnownImages.tag(spec))).toList(),
+                clock.instant());
+        tags.remember(
+                specs.stream().filter(spec -> !pulled.contains(KnownImages.tag(spec))).toList());
     }
 
     /// The stack with its images resolved, except those that it builds. Changes nothing.
     StackSpec resolve(
             ClusterClient manager,
             StackSpec stack,
-            LiveStack live,
+            KnownImages present,
             Resolve when,
-            List<ImageStep.RecordImageCheck> due)
+            Set<String> demanded)
             throws InterruptedException {
-        Map<String, PinnedImage> known = lookUp(manager, stack, live, when, due);
+        Map<String, PinnedImage> found = lookUp(manager, stack, present, when, demanded);
         return stack.mapServices(spec -> {
-            PinnedImage image = known.get(spec.image());
+            PinnedImage image = found.get(spec.image());
             if (image != null) {
                 return image.applyTo(spec);
             }
-            return findUnchanged(live, spec)
-                    .or(() ->
-                            forbidsPull(stack, spec)
-                                    ? findWithSameImage(live, spec)
-                                    : Optional.empty())
-                    .filter(_ -> !isBuilt(stack, spec))
-                    .map(before ->
-                            PinnedImage.withImage(
-                                    spec, before.image(), before.task().placement().platforms()))
-                    .orElse(spec);
+            return isBuilt(stack, spec) ? spec : present.resolve(spec).orElse(spec);
         });
     }
 
@@ -139,12 +115,11 @@ public final class Images {
     Map<String, PinnedImage> lookUp(
             ClusterClient manager,
             StackSpec stack,
-            LiveStack live,
+            KnownImages present,
             Resolve when,
-            List<ImageStep.RecordImageCheck> due)
+            Set<String> demanded)
             throws InterruptedException {
         var requested = new TreeSet<String>();
-        var demanded = new HashSet<String>();
         var unknown = new TreeSet<String>();
         var pinnedBefore = new HashSet<String>();
         for (ServiceSpec spec : stack.services().values()) {
@@ -156,11 +131,7 @@ public final class Images {
                     || !(isFromRegistry(stack, spec) || isFromCluster(stack, spec))) {
                 continue;
             }
-            if (policy == PullPolicy.Fixed.ALWAYS
-                    || due.stream().anyMatch(check -> check.service().equals(spec.name()))) {
-                demanded.add(image);
-            }
-            Optional<ServiceSpec> before = findUnchanged(live, spec);
+            Optional<ServiceSpec> before = present.resolve(spec);
             // the cluster responds immediately for its own images
             if (demanded.contains(image)
                     || when == Resolve.ALWAYS
@@ -278,28 +249,11 @@ public final class Images {
         return ClusterImage.find(spec.image()).isPresent() && !isBuilt(stack, spec);
     }
 
-    /// Nodes pull by digest, so they do not have another service's image under its tag.
-    private static Optional<ServiceSpec> findWithSameImage(LiveStack live, ServiceSpec spec) {
-        return live.services().stream()
-                .map(ServiceSummary::spec)
-                .filter(other -> other.image().startsWith(spec.image() + "@"))
-                .findFirst();
-    }
-
     private static boolean isBuilt(StackSpec stack, ServiceSpec spec) {
         return stack.source().builds().containsKey(spec.name());
     }
 
-    /// The current spec of a service, if its image was written the same way.
-    private static Optional<ServiceSpec> findUnchanged(LiveStack live, ServiceSpec spec) {
-        return live.service(spec.name())
-                .map(ServiceSummary::spec)
-                .filter(before ->
-                        StackSpec.writtenImage(spec)
-                                .equals(before.labels().get(StackSpec.IMAGE_LABEL)));
-    }
-
-    private Map<String, PinnedImage> request(
+    Map<String, PinnedImage> request(
             ClusterClient manager, Set<String> images, Map<String, BeltException> failures)
             throws InterruptedException {
         List<Fanout.Job<ImageDistribution>> jobs =

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.TaskSamples;
+import belt.core.RandomId;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
@@ -18,17 +19,25 @@ import java.util.stream.Stream;
 ///
 /// @param stack with the current specs in place of the skipped jobs
 /// @param skippedJobs the jobs that have already run with the release to which the stack was rolled back
-record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> skippedJobs) {
+record ReleasePlanning(
+        StackSpec stack,
+        ReleaseState state,
+        List<ServiceSpec> skippedJobs,
+        ProjectContext project) {
     /// For a cluster that does not exist yet.
-    static ReleasePlanning ofNew(StackSpec stack) {
-        return new ReleasePlanning(stack, ReleaseState.EMPTY, List.of());
+    static ReleasePlanning ofNew(StackSpec stack, ProjectContext project) {
+        return new ReleasePlanning(stack, ReleaseState.EMPTY, List.of(), project);
     }
 
-    static ReleasePlanning of(ClusterClient manager, StackSpec stack, LiveStack live) {
+    static ReleasePlanning of(
+            ClusterClient manager,
+            StackSpec stack,
+            LiveStack live,
+            ReleaseState state,
+            ProjectContext project) {
         if (stack.isPartial()) {
-            return ofNew(stack);
+            return ofNew(stack, project);
         }
-        ReleaseState state = ReleaseState.read(manager, stack.name(), live);
         TaskSamples tasks = ServiceOutcome.tasks(manager, live.of(stack.name()).services());
         var skipped = new ArrayList<ServiceSpec>();
         var kept = new HashMap<String, ServiceSpec>();
@@ -48,7 +57,10 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
             }
         }
         return new ReleasePlanning(
-                stack.mapServices(spec -> kept.getOrDefault(spec.name(), spec)), state, skipped);
+                stack.mapServices(spec -> kept.getOrDefault(spec.name(), spec)),
+                state,
+                skipped,
+                project);
     }
 
     /// Records the release after the builds and pulls, so that a failed one leaves no trace.
@@ -89,7 +101,9 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
         }
         List<String> changed = state.changedBy(plan);
         StackReleases after =
-                changed.isEmpty() ? state.stored() : state.begin("", changed, step()).bounded();
+                changed.isEmpty()
+                        ? state.stored()
+                        : state.begin(changed, plan.services().toList(), step()).bounded();
         List<ServiceSpec> needed =
                 Stream.concat(
                                 after.specs(),
@@ -125,7 +139,12 @@ record ReleasePlanning(StackSpec stack, ReleaseState state, List<ServiceSpec> sk
             addPrerequisites(service, service, prerequisites);
         }
         return new ReleaseStep.RecordRelease(
-                state, prerequisites.stream().distinct().toList(), skippedJobs);
+                RandomId.next(),
+                state,
+                prerequisites.stream().distinct().toList(),
+                skippedJobs,
+                stack,
+                project);
     }
 
     /// A rollback runs no job, so a service waits for what its jobs would have waited for.

@@ -4,11 +4,14 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.model.Deployment;
+import belt.model.ServiceSpec;
 import belt.model.state.StackReleases;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Updates a stack's stored releases while one plan executes. There is no lock that a crash could leave behind: a deployment takes over from
@@ -29,21 +32,57 @@ final class ReleaseRecorder {
     }
 
     /// Saves the current release. Does nothing if the plan changes no service, or if a manager is too old.
-    void beginDeployment(ClusterClient manager, ReleaseStep.RecordRelease step) {
+    ///
+    /// @param complete adds what earlier steps have found to a planned spec
+    /// @param mayTakeOver whether to begin after the stored deployment
+    /// @return false if it may not
+    boolean beginDeployment(
+            ClusterClient manager,
+            ReleaseStep.RecordRelease step,
+            UnaryOperator<ServiceSpec> complete,
+            Predicate<StackReleases> mayTakeOver) {
         List<String> changed = step.seen().changedBy(plan);
         if (changed.isEmpty() || !manager.resources().supports(StackReleases.KIND)) {
-            return;
+            return true;
         }
-        String id = RandomId.next();
+        List<ServiceSpec> deployed = plan.services().map(complete).toList();
+        Optional<StackReleases> result =
+                save(
+                        manager,
+                        stored ->
+                                mayTakeOver.test(stored)
+                                        ? requireUnchanged(manager, stored, step.seen())
+                                                .begin(changed, deployed, step)
+                                        : stored);
+        if (result.filter(stored -> stored.deployment().equals(step.id())).isPresent()) {
+            deployment = new Deployment(plan.stack(), step.id(), false);
+        }
+        return result.isEmpty() || deployment != null;
+    }
+
+    void saveCurrent(ClusterClient manager) {
+        ReleaseState state = read(manager, StackReleases.NONE);
+        if (!state.changedBy(plan).isEmpty() && manager.resources().supports(StackReleases.KIND)) {
+            new TagRecorder(manager).remember(state.current().specs().toList());
+            save(
+                    manager,
+                    stored ->
+                            stored.withCurrentSaved(read(manager, stored).latest())
+                                    .withDeployment(RandomId.next()));
+        }
+    }
+
+    /// @return empty if the cluster has no room
+    private Optional<StackReleases> save(
+            ClusterClient manager, UnaryOperator<StackReleases> change) {
         try {
-            manager.resources()
+            return manager.resources()
                     .change(
                             StackReleases.KIND,
                             plan.stack(),
                             stored -> {
                                 StackReleases next =
-                                        requireUnchanged(manager, stored, step.seen())
-                                                .begin(id, changed, step);
+                                        change.apply(stored.orElse(StackReleases.NONE));
                                 StackReleases bounded = next.bounded();
                                 if (bounded.earlier().isEmpty() && !next.earlier().isEmpty()) {
                                     warnUnrecorded(
@@ -53,11 +92,11 @@ final class ReleaseRecorder {
                                 }
                                 return Optional.of(bounded);
                             });
-            deployment = new Deployment(plan.stack(), id, false);
         } catch (BeltException.InvalidInput e) {
-            // The cluster has no room. Keeping the older releases would make a rollback skip one.
+            // Keeping the older releases would make a rollback skip one.
             forget(manager);
             warnUnrecorded(String.valueOf(e.getMessage()));
+            return Optional.empty();
         }
     }
 
@@ -74,25 +113,28 @@ final class ReleaseRecorder {
                         StackReleases.KIND,
                         plan.stack(),
                         stored -> {
-                            if (!requireUnchanged(manager, stored, seen)
+                            if (!requireUnchanged(manager, stored.orElse(StackReleases.NONE), seen)
                                     .stored()
                                     .equals(seen.stored())) {
                                 throw concurrent();
                             }
-                            return Optional.of(seen.stored().withDeployment(id, false));
+                            return Optional.of(
+                                    seen.stored().withDeployment(id).withFinished(false));
                         });
         deployment = new Deployment(plan.stack(), id, true);
     }
 
+    private ReleaseState read(ClusterClient manager, StackReleases stored) {
+        return ReleaseState.of(
+                manager,
+                plan.stack(),
+                new LiveStack(manager.networks().list(), List.of(), manager.services().list()),
+                stored);
+    }
+
     private ReleaseState requireUnchanged(
-            ClusterClient manager, Optional<StackReleases> stored, ReleaseState seen) {
-        ReleaseState now =
-                ReleaseState.of(
-                        manager,
-                        plan.stack(),
-                        new LiveStack(
-                                manager.networks().list(), List.of(), manager.services().list()),
-                        stored.orElse(StackReleases.NONE));
+            ClusterClient manager, StackReleases stored, ReleaseState seen) {
+        ReleaseState now = read(manager, stored);
         if (now.wasDeployedSince(seen)) {
             throw concurrent();
         }
@@ -125,8 +167,54 @@ final class ReleaseRecorder {
                                 return Optional.of(
                                         own.rollback()
                                                 ? releases.rolledBack()
-                                                : releases.withDeployment(own.id(), true));
+                                                : releases.withFinished(true));
                             });
+        } else if (plan.services().noneMatch(ReleaseState::isOneOff)) {
+            // Repeating a failed deployment can succeed without changing a service.
+            plan.findRelease()
+                    .map(step -> step.seen().stored())
+                    .filter(seen -> !seen.finished())
+                    .ifPresent(seen ->
+                            update(
+                                    manager,
+                                    stored -> stored.equals(seen),
+                                    stored -> stored.withFinished(true)));
+        }
+    }
+
+    /// Records that the deployment has failed, in a step or while its services started. A release that had succeeded before stays valid.
+    void fail(ClusterClient manager) {
+        plan.findRelease()
+                .ifPresent(step -> {
+                    StackReleases seen = step.seen().stored();
+                    update(
+                            manager,
+                            stored ->
+                                    stored.deployment().equals(step.id())
+                                            || (!seen.finished()
+                                                    && !seen.running()
+                                                    && stored.deployment()
+                                                            .equals(seen.deployment())),
+                            stored ->
+                                    stored.withFinished(stored.currentSaved() && seen.finished()));
+                });
+    }
+
+    private void update(
+            ClusterClient manager,
+            Predicate<StackReleases> applies,
+            UnaryOperator<StackReleases> change) {
+        if (manager.resources()
+                .find(StackReleases.KIND, plan.stack())
+                .filter(applies)
+                .isPresent()) {
+            manager.resources()
+                    .change(
+                            StackReleases.KIND,
+                            plan.stack(),
+                            stored ->
+                                    stored.map(each ->
+                                            applies.test(each) ? change.apply(each) : each));
         }
     }
 

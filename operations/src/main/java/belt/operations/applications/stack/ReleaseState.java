@@ -12,10 +12,12 @@ import belt.model.state.StackReleases;
 import belt.operations.applications.service.ServiceOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,13 +25,11 @@ import java.util.stream.Stream;
 /// or the version that deployed it.
 ///
 /// @param current the stack as it is
-/// @param failed whether the latest deployment was interrupted, or one of its services has failed
-record ReleaseState(StackReleases stored, Release current, boolean failed) {
+record ReleaseState(StackReleases stored, Release current) {
     static final ReleaseState EMPTY =
             new ReleaseState(
                     StackReleases.NONE,
-                    new Release(List.of(), List.of(), List.of(), List.of(), ""),
-                    false);
+                    new Release(List.of(), List.of(), List.of(), List.of(), ""));
 
     static ReleaseState read(ClusterClient manager, String stack, LiveStack live) {
         return of(
@@ -42,7 +42,7 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
     static ReleaseState of(
             ClusterClient manager, String stack, LiveStack live, StackReleases stored) {
         LiveStack own = live.of(stack).withoutServices(service -> isOneOff(service.spec()));
-        if (own.services().isEmpty() && stored.finished()) {
+        if (own.services().isEmpty() && stored.finished() && !stored.currentSaved()) {
             return EMPTY; // new, or removed by a client that does not know releases
         }
         TaskSamples tasks = ServiceOutcome.tasks(manager, own.services());
@@ -65,16 +65,10 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
                         .map(NetworkSummary::spec)
                         .toList();
         return new ReleaseState(
-                stored,
-                new Release(services, jobs, networks, stored.prerequisites(), ""),
-                !stored.finished()
-                        || own.services().stream()
-                                .anyMatch(service ->
-                                        stored.changed().contains(service.name())
-                                                && ServiceOutcome.hasFailed(tasks, service)));
+                stored, new Release(services, jobs, networks, stored.prerequisites(), ""));
     }
 
-    private static boolean isOneOff(ServiceSpec spec) {
+    static boolean isOneOff(ServiceSpec spec) {
         return spec.labels().containsKey(StackSpec.ONE_OFF_LABEL);
     }
 
@@ -108,32 +102,72 @@ record ReleaseState(StackReleases stored, Release current, boolean failed) {
 
     /// Whether another deployment has changed services since an earlier moment.
     boolean wasDeployedSince(ReleaseState before) {
-        return !(stored.finished() && stored.equals(before.stored))
+        return !(stored.finished() && !stored.running() && stored.equals(before.stored))
                 && (current.specs().count() != before.current.specs().count()
                         || !before.current.specs().allMatch(this::has));
     }
 
-    /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one.
-    StackReleases begin(String id, List<String> changing, ReleaseStep.RecordRelease step) {
-        var earlier = new ArrayList<>(stored.earlier());
+    /// The current release, including the services that `compose down` has removed from it.
+    Release latest() {
+        Release saved = stored.currentSaved() ? stored.earlier().getLast() : EMPTY.current;
+        Predicate<ServiceSpec> removed = spec -> find(current.specs(), spec.name()).isEmpty();
+        var networks = new LinkedHashMap<String, NetworkSpec>();
+        Stream.concat(saved.networks().stream(), current.networks().stream())
+                .forEach(network -> networks.put(network.name(), network));
+        return new Release(
+                Stream.concat(
+                                current.services().stream(),
+                                saved.services().stream().filter(removed))
+                        .toList(),
+                Stream.concat(
+                                current.jobs().stream()
+                                        .map(job ->
+                                                find(stored.skippedJobs().stream(), job.name())
+                                                        .orElse(job)),
+                                saved.jobs().stream().filter(removed))
+                        .toList(),
+                List.copyOf(networks.values()),
+                current.prerequisites(),
+                "");
+    }
 
-        if (failed && !earlier.isEmpty()) {
-            earlier.add(earlier.removeLast().withReplacedBy(id));
+    /// The current release and the earlier ones, the most recent first.
+    List<Release> history() {
+        return Stream.concat(Stream.of(latest()), stored.replaced().reversed().stream()).toList();
+    }
 
-        } else if (!current.services().isEmpty()) {
-            List<ServiceSpec> jobs =
-                    current.jobs().stream()
-                            .map(job -> find(stored.skippedJobs().stream(), job.name()).orElse(job))
-                            .toList();
-            earlier.add(
-                    new Release(
-                            current.services(),
-                            jobs,
-                            current.networks(),
-                            current.prerequisites(),
-                            id));
+    /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one, and
+    /// bringing removed services back unchanged continues the current release.
+    StackReleases begin(
+            List<String> changing, List<ServiceSpec> deployed, ReleaseStep.RecordRelease step) {
+        Release latest = latest();
+        boolean resumes =
+                stored.currentSaved()
+                        && changing.stream()
+                                .allMatch(name ->
+                                        find(deployed.stream(), name)
+                                                .flatMap(spec ->
+                                                        find(latest.specs(), name)
+                                                                .filter(saved ->
+                                                                        isSame(saved, spec)))
+                                                .isPresent());
+        var earlier = new ArrayList<>(stored.replaced());
+        if (resumes) {
+            earlier.add(latest);
+        } else if (!stored.finished() && !earlier.isEmpty()) {
+            earlier.add(earlier.removeLast().withReplacedBy(step.id()));
+        } else if (!latest.services().isEmpty()) {
+            earlier.add(latest.withReplacedBy(step.id()));
         }
         return new StackReleases(
-                earlier, id, false, changing, step.prerequisites(), step.skippedJobs());
+                earlier,
+                step.id(),
+                resumes && stored.finished(),
+                changing,
+                step.prerequisites(),
+                step.skippedJobs(),
+                resumes,
+                /* running= */ true,
+                step.project().origin());
     }
 }

@@ -11,17 +11,29 @@ import java.util.Optional;
 
 /// Steps that record or restore a stack's releases.
 public sealed interface ReleaseStep extends StackStep {
-    /// Saves the release that the following steps replace.
+    /// Waits for its turn, and saves the release that the following steps replace.
     ///
+    /// @param id identifies the deployment
     /// @param seen the state from which the plan was made
     record RecordRelease(
+            String id,
             ReleaseState seen,
             List<Release.Prerequisite> prerequisites,
-            List<ServiceSpec> skippedJobs)
+            List<ServiceSpec> skippedJobs,
+            StackSpec stack,
+            ProjectContext project)
             implements ReleaseStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.releases().beginDeployment(run.manager(), this);
+            run.migrations().awaitTurn(this);
+        }
+    }
+
+    /// Saves the current release and its tags before the following steps remove services of a project.
+    record SaveRelease() implements ReleaseStep, Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.releases().saveCurrent(run.manager());
         }
     }
 

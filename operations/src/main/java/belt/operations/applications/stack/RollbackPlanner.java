@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.Dialect;
 import belt.model.FileKind;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
@@ -55,11 +56,19 @@ public final class RollbackPlanner {
 
     private Rollback plan() {
         ReleaseState state = ReleaseState.read(manager, stack, live);
-        Release release = state.stored().findPrevious().orElseThrow(this::noRelease);
+        Release release = state.stored().findPrevious().orElseThrow(() -> noRelease(state));
         StackSpec wanted = replacingFilesOfJobs(restored(release));
         var steps = new ArrayList<StackStep>();
         steps.add(Images.inspectionOfRelease(wanted, live));
         steps.add(new ReleaseStep.RestoreRelease(stack, state));
+        steps.add(
+                new ImageStep.RestoreTags(
+                        release.specs()
+                                .filter(spec ->
+                                        ReleaseState.find(state.latest().specs(), spec.name())
+                                                .filter(now -> now.image().equals(spec.image()))
+                                                .isEmpty())
+                                .toList()));
         wanted.services().values().forEach(this::check);
         requireNetworks(wanted);
         wanted.services().values().stream()
@@ -268,7 +277,8 @@ public final class RollbackPlanner {
         List<String> images =
                 plan.steps().stream()
                         .flatMap(step -> step.deployed().stream())
-                        .flatMap(spec -> spec.container().images())
+                        .flatMap(spec ->
+                                spec.container().images().filter(image -> !isSeed(spec, image)))
                         .filter(image ->
                                 ImageName.pinned(image) && ClusterImage.find(image).isPresent())
                         .toList();
@@ -281,6 +291,12 @@ public final class RollbackPlanner {
                 throw cannotRestore("no node has the image " + image).withRemedy("belt image ls");
             }
         }
+    }
+
+    /// A seed is needed only once, and is collected after that.
+    private static boolean isSeed(ServiceSpec spec, String image) {
+        return spec.container().projectMounts().stream()
+                .anyMatch(mount -> mount.seedOnly() && mount.image().equals(image));
     }
 
     private Stream<StackStep> replacedFiles(ServiceSpec spec) {
@@ -304,8 +320,8 @@ public final class RollbackPlanner {
                 "cannot restore the previous release of stack " + stack + ": " + reason);
     }
 
-    private BeltException noRelease() {
-        if (live.of(stack).isEmpty()) {
+    private BeltException noRelease(ReleaseState state) {
+        if (live.of(stack).isEmpty() && !state.stored().currentSaved()) {
             return StackNames.unknown(manager, stack);
         }
         var problem =
@@ -315,9 +331,16 @@ public final class RollbackPlanner {
                 ? problem.withDetail(
                                 "belt keeps the %d releases before the current one; deploy an older version from its files"
                                         .formatted(StackReleases.MAX_RELEASES))
-                        .withRemedy("belt stack deploy -c FILE " + stack)
+                        .withRemedy(deployCommand(stack, state.latest().specs()))
                 : problem.withDetail(
                                 "a manager's beltd is too old to store releases; deployments after the upgrade can be rolled back")
                         .withRemedy("belt upgrade");
+    }
+
+    /// The command that deploys the files of these services.
+    public static String deployCommand(String stack, Stream<ServiceSpec> services) {
+        return services.anyMatch(spec -> spec.dialect() == Dialect.COMPOSE)
+                ? "belt compose up -d -p " + stack
+                : "belt stack deploy -c FILE " + stack;
     }
 }

@@ -127,6 +127,7 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
+            run.migrations().awaitEnd(spec);
             ClusterClient manager = run.manager();
             ServiceSpec wanted = ResourceKind.withFileIds(manager, file);
             manager.services()

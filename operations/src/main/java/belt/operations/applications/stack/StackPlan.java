@@ -7,6 +7,7 @@ import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
+import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
@@ -69,8 +70,12 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     ///
     /// @param own its objects
     public static StackPlan removal(String stack, LiveStack own) {
-        var steps = new ArrayList<StackStep>();
-        steps.add(new ReleaseStep.ForgetReleases());
+        return removal(stack, own, List.of(new ReleaseStep.ForgetReleases()));
+    }
+
+    /// @param releases the steps that save or delete the stack's releases
+    public static StackPlan removal(String stack, LiveStack own, List<ReleaseStep> releases) {
+        var steps = new ArrayList<StackStep>(releases);
         own.services()
                 .forEach(each -> steps.add(new ServiceStep.RemoveService(each.id(), each.name())));
         own.files().forEach(each -> steps.add(new FileStep.RemoveFile(each)));
@@ -97,6 +102,35 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// If the cluster refuses an object, the objects created so far are removed, so that a new stack exists completely or not at all.
     @Override
     public void execute(StackRun run) throws InterruptedException {
+        try {
+            executeSteps(run);
+        } catch (BeltException | InterruptedException e) {
+            run.recordFailure(e);
+            throw e;
+        }
+    }
+
+    /// Makes rollbacks skip the state that this plan has left.
+    public void recordFailure(Apis apis, Reporter out, Exception cause)
+            throws InterruptedException {
+        if (cause instanceof BeltException.Unreachable || findRelease().isEmpty()) {
+            return;
+        }
+        try {
+            new ReleaseRecorder(out, this).fail(apis.recentManager());
+        } catch (BeltException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    Optional<ReleaseStep.RecordRelease> findRelease() {
+        return steps.stream()
+                .filter(ReleaseStep.RecordRelease.class::isInstance)
+                .map(ReleaseStep.RecordRelease.class::cast)
+                .findFirst();
+    }
+
+    private void executeSteps(StackRun run) throws InterruptedException {
         run.begin(this);
         // Nodes and containers may have changed since the plan was checked.
         requireCapableManagers(run.manager());

@@ -29,8 +29,14 @@ public final class StackPlanner {
 
     private final Reporter out;
     private final Images images;
+    private final ProjectContext project;
 
     public StackPlanner(Reporter out, Images images) {
+        this(out, images, ProjectContext.NONE);
+    }
+
+    public StackPlanner(Reporter out, Images images, ProjectContext project) {
+        this.project = project;
         this.out = out;
         this.images = images;
     }
@@ -72,30 +78,27 @@ public final class StackPlanner {
                                 .toList());
         StackSpec versioned =
                 FileVersions.resolve(claims.applyTo(stack), live, manager.files()::hasContent);
-        List<ImageStep.RecordImageCheck> checks = images.dueChecks(manager, versioned, live);
+        ReleaseState state =
+                stack.isPartial()
+                        ? ReleaseState.EMPTY
+                        : ReleaseState.read(manager, stack.name(), all);
+        KnownImages known = KnownImages.read(manager, versioned, state, live);
+        Set<String> pulled = images.demanded(versioned, known);
         StackSpec pinned =
                 StackBuilds.resolve(
                         manager,
-                        images.resolve(manager, versioned, live, options.resolve(), checks),
+                        images.resolve(manager, versioned, known, options.resolve(), pulled),
                         live);
-        ReleasePlanning releases = ReleasePlanning.of(manager, pinned, all);
+        ReleasePlanning releases = ReleasePlanning.of(manager, pinned, all, state, project);
         StackPlan compared = StackPlan.compare(releases.stack(), live, options.leftovers());
         // Logins precede the services, because the plan may wait for one that cannot pull its
         // image.
         var afterBuilds = new ArrayList<>(images.logins().refreshSteps(stack, live));
         afterBuilds.addFirst(Images.inspection(pinned.mergedWith(live), live, options.resolve()));
-        var steps =
-                new ArrayList<>(
-                        releases.addTo(
-                                        withReruns(
-                                                manager,
-                                                live,
-                                                claims.addTo(
-                                                        releases.retaining(manager, compared))),
-                                        afterBuilds)
-                                .steps());
-        steps.addAll(checks);
-        return new StackPlan(stack.name(), steps);
+        afterBuilds.add(Images.recording(pinned, known, pulled));
+        return releases.addTo(
+                withReruns(manager, live, claims.addTo(releases.retaining(manager, compared))),
+                afterBuilds);
     }
 
     /// The plan of `belt up` for a cluster that does not exist yet.
@@ -122,13 +125,15 @@ public final class StackPlanner {
                                                 leftovers))
                                 .steps());
         steps.addFirst(new StackStep.ResolveReferences(stack));
-        steps.addAll(Images.checks(stack));
-        return ReleasePlanning.ofNew(stack)
+        return ReleasePlanning.ofNew(stack, project)
                 .addTo(
                         new StackPlan(stack.name(), steps),
                         List.of(
-                                Images.inspection(
-                                        stack, LiveStack.NOTHING, Images.Resolve.ALWAYS)));
+                                Images.inspection(stack, LiveStack.NOTHING, Images.Resolve.ALWAYS),
+                                Images.recording(
+                                        stack,
+                                        KnownImages.NONE,
+                                        images.demanded(stack, KnownImages.NONE))));
     }
 
     private ClaimPlan claims(

@@ -12,6 +12,10 @@ public enum StackProblem implements ProblemCode {
     SEVERAL_WRITERS(
             "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
     CONCURRENT("stack.concurrent-deployment", "Check belt history, then run the command again"),
+    OUTDATED("stack.plan-outdated", "Run the command again to make a new plan"),
+    MIGRATING(
+            "stack.migration-running",
+            "Deploy again when the job has finished, or increase --timeout"),
     NO_RELEASE("stack.no-earlier-release", "Deploy the earlier version from its files"),
     CANNOT_RESTORE(
             "stack.cannot-roll-back",

@@ -6,11 +6,11 @@ import belt.client.TaskGroup;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.StopRequest;
-import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class StackRun {
     private final Apis apis;
     private final Reporter out;
     private final StopRequest stop;
+    private final Polling polling;
     private final Convergence convergence;
     private final Images images;
     private final ImageDelivery delivery;
@@ -55,13 +57,15 @@ public final class StackRun {
     /// The services whose images need no further inspection.
     private final Set<String> inspected = new HashSet<>();
 
-    private List<StackStep> steps = List.of();
+    private StackPlan current = new StackPlan("", List.of());
+    private @Nullable DataChanges dataChanges;
     private @Nullable ReleaseRecorder releases;
 
     public StackRun(
             Apis apis,
             Reporter out,
             StopRequest stop,
+            Polling polling,
             Convergence convergence,
             Images images,
             ImageDelivery delivery,
@@ -69,6 +73,7 @@ public final class StackRun {
         this.apis = apis;
         this.out = out;
         this.stop = stop;
+        this.polling = polling;
         this.convergence = convergence;
         this.images = images;
         this.delivery = delivery;
@@ -81,9 +86,27 @@ public final class StackRun {
     }
 
     void begin(StackPlan plan) {
-        steps = plan.steps();
+        current = plan;
 
         releases = new ReleaseRecorder(out, plan);
+    }
+
+    MigrationWait migrations() {
+        return new MigrationWait(this, current, polling);
+    }
+
+    void recordFailure(Exception cause) throws InterruptedException {
+        current.recordFailure(apis, out, cause);
+    }
+
+    /// Asks now, and again before a plan changes its stack if an image that was inspected later has other volumes.
+    public void confirmDataChanges(List<StackPlan> plans, Consumer<String> consent)
+            throws InterruptedException {
+        var changes = new DataChanges(plans, consent);
+        dataChanges = changes;
+        for (StackPlan plan : plans) {
+            changes.confirm(manager(), plan, imageVolumes);
+        }
     }
 
     /// The recorder of the plan that is being executed.
@@ -132,9 +155,9 @@ public final class StackRun {
                 images.lookUp(
                         manager(),
                         stack,
-                        LiveStack.NOTHING,
+                        KnownImages.NONE,
                         Images.Resolve.ALWAYS,
-                        Images.checks(stack)));
+                        images.demanded(stack, KnownImages.NONE)));
     }
 
     /// Runs the inspection of a plan ahead of its other steps, for the images that it does not build.
@@ -155,7 +178,10 @@ public final class StackRun {
     }
 
     void inspectImages(ImageStep.InspectImages inspection) throws InterruptedException {
-        inspectImages(inspection, steps);
+        inspectImages(inspection, current.steps());
+        if (dataChanges != null) {
+            dataChanges.confirm(manager(), current, imageVolumes);
+        }
     }
 
     private void inspectImages(ImageStep.InspectImages inspection, List<StackStep> candidates)
@@ -234,13 +260,6 @@ public final class StackRun {
                 out.warnOnce(
                         "%s: the image's volume %s keeps each container on the node with its data, and updates stop the old container first. If the data is disposable, list the path under tmpfs"
                                 .formatted(spec.name(), path));
-            }
-        }
-        for (Mount mount : spec.container().mounts()) {
-            if (!complete.container().mounts().contains(mount)) {
-                out.warnOnce(
-                        "%s: the new image has no volume at %s; the data stays in volume %s, which is no longer mounted"
-                                .formatted(spec.name(), mount.target(), mount.source()));
             }
         }
     }

@@ -2,11 +2,13 @@ package belt.operations.diagnosis.history;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
+import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.RollbackPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +30,11 @@ public record DeploymentUndo(HistoryEntry entry, Deployment deployment) {
                             HistoryProblem.IRREVERSIBLE,
                             "change %d is a rollback of stack %s, and the release that it replaced is not kept"
                                     .formatted(entry.number(), stack))
-                    .withRemedy("belt stack deploy -c FILE " + stack);
+                    .withRemedy(
+                            RollbackPlanner.deployCommand(
+                                    stack,
+                                    LiveStack.of(client).of(stack).services().stream()
+                                            .map(ServiceSummary::spec)));
         }
         RollbackPlanner.Rollback rollback = RollbackPlanner.plan(client, stack);
         if (!deployment.rollback()

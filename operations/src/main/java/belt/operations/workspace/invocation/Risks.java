@@ -36,6 +36,15 @@ public final class Risks {
         confirm(!access.writes() ? loss : loss + "; continue?", risk);
     }
 
+    /// Like {@link #accept}, for a command without other questions: `--accept-risk` is enough without `-y`.
+    public void acceptByName(String loss, Risk risk) {
+        if (access.writes() && prompt.accepts(risk)) {
+            out.warn(loss);
+        } else {
+            accept(loss, risk);
+        }
+    }
+
     /// Asks about a change so large that a name has to be typed; a plan names it.
     public void confirmTyped(String question, Risk risk, String name) {
         if (!access.writes()) {

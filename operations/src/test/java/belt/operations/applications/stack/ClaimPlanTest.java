@@ -122,7 +122,7 @@ class ClaimPlanTest {
                                         "name: other",
                                         running(plan("a: {DATA}", "", NEW).specs()))
                                 .notices())
-                .anyMatch(text -> text.contains("volume other replaces shop_data"));
+                .anyMatch(text -> text.contains("volume other instead of volume shop_data"));
     }
 
     @Test

@@ -1,0 +1,96 @@
+package belt.operations.applications.stack;
+
+import belt.core.ClaimLabel;
+import belt.model.Mount;
+import belt.model.ProjectMount;
+import belt.model.ServiceSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A path at which a service would see other data than before.
+record DataChange(String service, Path path, Location before, Location after) {
+    /// Where a path of a container is stored.
+    ///
+    /// @param source the name of a volume, or `/` for the node's file system; empty if the content does not outlast the container
+    /// @param within the path in the source
+    /// @param local whether the source is a volume on a node's own disk
+    /// @param data false for content that comes from the image or the project's files
+    record Location(String source, Path within, boolean local, boolean data) {
+        private static final Location IMAGE = new Location("", Path.of(""), false, false);
+
+        private String text() {
+            if (source.isEmpty()) {
+                return "no volume";
+            }
+            if (source.equals("/")) {
+                return "the node's /" + within;
+            }
+            return "volume "
+                    + source
+                    + (Set.of("", ProjectMount.CONTENT).contains(within.toString())
+                            ? ""
+                            : " (" + within + ")");
+        }
+    }
+
+    /// Compares every mount point of both specs. Mounting project files inside a volume is configuration, and is not reported.
+    static List<DataChange> between(ServiceSpec before, ServiceSpec after) {
+        List<Path> mounted = targets(before).toList();
+        var changes = new ArrayList<DataChange>();
+        for (Path path :
+                Stream.concat(mounted.stream(), targets(after)).distinct().sorted().toList()) {
+            Location old = locate(before, path);
+            Location next = locate(after, path);
+            boolean same = old.source().equals(next.source()) && old.within().equals(next.within());
+            if (old.data() && !same && (next.data() || mounted.contains(path))) {
+                changes.add(new DataChange(after.name(), path, old, next));
+            }
+        }
+        return changes;
+    }
+
+    static Stream<Path> targets(ServiceSpec spec) {
+        return spec.container().mounts().stream().map(DataChange::target);
+    }
+
+    private static Path target(Mount mount) {
+        return Path.of("/", mount.target()).normalize();
+    }
+
+    private static Location locate(ServiceSpec spec, Path path) {
+        return spec.container().mounts().stream()
+                .filter(mount -> path.startsWith(target(mount)))
+                .max(Comparator.comparingInt(mount -> target(mount).getNameCount()))
+                .map(mount -> locate(spec, mount, target(mount).relativize(path)))
+                .orElse(Location.IMAGE);
+    }
+
+    private static Location locate(ServiceSpec spec, Mount mount, Path below) {
+        if (mount.isNamedVolume()) {
+            Mount.VolumeOptions options = mount.volume();
+            return new Location(
+                    ClaimLabel.filled(mount.source(), spec.name(), 1),
+                    Path.of(options == null ? "" : options.subpath()).resolve(below).normalize(),
+                    mount.isLocalVolume(),
+                    spec.container().projectMounts().stream()
+                            .noneMatch(files ->
+                                    files.source().equals(mount.source()) && !files.seedOnly()));
+        }
+        return mount.type().equals("bind") && mount.source().startsWith("/")
+                ? new Location(
+                        "/",
+                        Path.of("/").relativize(Path.of(mount.source()).resolve(below).normalize()),
+                        false,
+                        mount.mayHoldData())
+                : Location.IMAGE;
+    }
+
+    String text() {
+        return "%s will no longer see its data in %s: it gets %s instead of %s, which is kept"
+                .formatted(service, path, after.text(), before.text());
+    }
+}

@@ -1,0 +1,250 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.model.Dialect;
+import belt.model.LocalVolume;
+import belt.model.ServiceSpec;
+import belt.model.TypedResource;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
+import belt.model.state.Release;
+import belt.model.state.StackReleases;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds what each service of a deployment or rollback mounted last, and asks for consent to each {@link DataChange} once. Not thread-safe.
+final class DataChanges {
+    private final Set<String> removed = new HashSet<>();
+    private final Set<DataChange> checked = new HashSet<>();
+    private final Map<String, Map<String, ServiceSpec>> predecessors = new HashMap<>();
+    private final Consumer<String> consent;
+
+    /// @param plans all plans of the command
+    /// @param consent throws if the operator does not accept the described changes
+    DataChanges(List<StackPlan> plans, Consumer<String> consent) {
+        plans.forEach(plan -> removed.addAll(plan.removed()));
+        this.consent = consent;
+    }
+
+    /// @param imageVolumes the volumes of the inspected images, by service; other images are assumed to have the same ones as before
+    void confirm(ClusterClient manager, StackPlan plan, Map<String, List<String>> imageVolumes) {
+        Map<String, ServiceSpec> last =
+                predecessors.computeIfAbsent(plan.stack(), _ -> findPredecessors(manager, plan));
+        var changes = new ArrayList<DataChange>();
+        for (ServiceSpec spec : plan.services().toList()) {
+            ServiceSpec before = last.get(spec.name());
+            if (before != null) {
+                changes.addAll(
+                        DataChange.between(
+                                before,
+                                plan.isRollback()
+                                        ? spec
+                                        : AnonymousVolumes.withImageVolumes(
+                                                spec,
+                                                imageVolumes.getOrDefault(
+                                                        spec.name(),
+                                                        before.container().imageVolumes()))));
+            }
+        }
+        changes.removeIf(checked::contains);
+        if (changes.isEmpty()) {
+            return;
+        }
+        checked.addAll(changes);
+        Set<String> existing = volumesWithData(manager);
+        changes.removeIf(
+                change -> change.before().local() && !existing.contains(change.before().source()));
+        if (!changes.isEmpty()) {
+            consent.accept(
+                    changes.stream().map(DataChange::text).collect(Collectors.joining("; ")));
+        }
+    }
+
+    /// Reports lag behind containers, so a claimed volume always counts.
+    private static Set<String> volumesWithData(ClusterClient manager) {
+        return Stream.concat(
+                        manager.volumes().claims().stream().map(ClaimSummary::volume),
+                        manager.volumes().reported().values().stream()
+                                .flatMap(report -> report.volumes().stream())
+                                .filter(LocalVolume::hasCurrentData)
+                                .map(LocalVolume::name))
+                .collect(Collectors.toSet());
+    }
+
+    private Map<String, ServiceSpec> findPredecessors(ClusterClient manager, StackPlan plan) {
+        List<ServiceSpec> deployed =
+                plan.services()
+                        .filter(spec ->
+                                plan.isRollback()
+                                        || spec.dialect().has(Dialect.Rule.CONFIRMED_DATA_CHANGES))
+                        .filter(spec ->
+                                !ReleaseState.isOneOff(spec)
+                                        && BackupSpecs.findVolume(spec).isEmpty())
+                        .toList();
+        if (deployed.isEmpty()) {
+            return Map.of();
+        }
+        for (StackStep step : plan.steps()) {
+            if (step instanceof ReleaseStep.RestoreRelease rollback) {
+                return findIn(
+                        rollback.seen().history(),
+                        deployed,
+                        rollback.seen().stored().findPrevious().orElseThrow().specs().toList(),
+                        Set.of());
+            }
+            if (step instanceof ReleaseStep.RecordRelease release) {
+                List<Release> history = release.seen().history();
+                return history.stream().flatMap(Release::specs).findAny().isEmpty()
+                        ? findInFormerProject(manager, release)
+                        : findIn(
+                                history,
+                                deployed,
+                                release.stack().services().values(),
+                                release.project().inactive());
+            }
+        }
+        return Map.of();
+    }
+
+    /// A service continues its namesake, or else a service with the same image and a common mount point that is no longer defined.
+    private static Map<String, ServiceSpec> findIn(
+            List<Release> history,
+            List<ServiceSpec> deployed,
+            Collection<ServiceSpec> defined,
+            Set<String> inactive) {
+        var found = new HashMap<String, ServiceSpec>();
+        for (Release release : history) {
+            List<ServiceSpec> added =
+                    defined.stream()
+                            .filter(spec ->
+                                    ReleaseState.find(release.specs(), spec.name()).isEmpty())
+                            .toList();
+            List<ServiceSpec> abandoned =
+                    release.specs()
+                            .filter(old ->
+                                    !inactive.contains(old.name())
+                                            && ReleaseState.find(defined.stream(), old.name())
+                                                    .isEmpty())
+                            .filter(old ->
+                                    added.stream()
+                                            .noneMatch(spec ->
+                                                    DataChange.between(old, spec).isEmpty()))
+                            .toList();
+            for (ServiceSpec spec : deployed) {
+                ReleaseState.find(release.specs(), spec.name())
+                        .or(() ->
+                                abandoned.stream()
+                                        .filter(old ->
+                                                hasSameImage(old, spec)
+                                                        && hasCommonTarget(old, spec))
+                                        .findFirst())
+                        .ifPresent(old -> found.putIfAbsent(spec.name(), old));
+            }
+        }
+        return found;
+    }
+
+    /// The names of built images contain the name of their service, so they cannot be compared.
+    private static boolean hasSameImage(ServiceSpec old, ServiceSpec spec) {
+        return ImageName.repository(KnownImages.tag(old))
+                        .equals(ImageName.repository(KnownImages.tag(spec)))
+                || Stream.of(old, spec)
+                        .allMatch(each ->
+                                ClusterImage.find(each.image())
+                                        .filter(ClusterImage::isBuild)
+                                        .isPresent());
+    }
+
+    private static boolean hasCommonTarget(ServiceSpec old, ServiceSpec spec) {
+        return !old.container().imageVolumes().isEmpty()
+                || DataChange.targets(old).anyMatch(DataChange.targets(spec).toList()::contains);
+    }
+
+    /// The services of the most recent project that this new one appears to continue, by their new names.
+    private Map<String, ServiceSpec> findInFormerProject(
+            ClusterClient manager, ReleaseStep.RecordRelease step) {
+        List<ServiceSummary> services = manager.services().list();
+        for (TypedResource<StackReleases> other :
+                manager.resources().list(StackReleases.KIND).stream()
+                        .sorted(Comparator.comparing(each -> -each.meta().version()))
+                        .toList()) {
+            List<ServiceSpec> live =
+                    services.stream()
+                            .map(ServiceSummary::spec)
+                            .filter(spec ->
+                                    LiveStack.belongs(spec.labels(), other.name())
+                                            && !ReleaseState.isOneOff(spec))
+                            .toList();
+            StackReleases releases = other.value();
+            var matches = new HashMap<String, ServiceSpec>();
+            Stream.concat(
+                            releases.currentSaved()
+                                    ? releases.earlier().getLast().specs()
+                                    : Stream.empty(),
+                            live.stream())
+                    .filter(old ->
+                            old.name().startsWith(other.name())
+                                    && BackupSpecs.findVolume(old).isEmpty())
+                    .forEach(old -> {
+                        ServiceSpec spec =
+                                step.stack()
+                                        .services()
+                                        .get(
+                                                step.stack().name()
+                                                        + old.name()
+                                                                .substring(other.name().length()));
+                        if (spec != null && hasSameImage(old, spec)) {
+                            matches.put(spec.name(), old);
+                        }
+                    });
+            boolean running =
+                    matches.values().stream()
+                            .anyMatch(old -> live.contains(old) && !removed.contains(old.name()));
+            boolean complete =
+                    step.stack().services().values().stream()
+                            .allMatch(spec ->
+                                    matches.containsKey(spec.name())
+                                            || BackupSpecs.findVolume(spec).isPresent());
+            if (!matches.isEmpty()
+                    && isRenamed(releases.origin(), step.project().origin(), running, complete)) {
+                return matches;
+            }
+        }
+        return Map.of();
+    }
+
+    /// Using `-p` beside a running project makes a second instance, and so does copying its directory.
+    ///
+    /// @param running whether the former project's services keep running
+    /// @param complete whether it has all services of the new one
+    private static boolean isRenamed(
+            StackReleases.Origin former,
+            StackReleases.Origin now,
+            boolean running,
+            boolean complete) {
+        if (running && (former.nameOverridden() || now.nameOverridden())) {
+            return false;
+        }
+        Path before = Path.of(former.directory());
+        Path after = Path.of(now.directory());
+        boolean gone = former.directory().isEmpty() || Files.notExists(before);
+        return before.equals(after)
+                || (complete
+                        && gone
+                        && (!running || Objects.equals(before.getParent(), after.getParent())));
+    }
+}
