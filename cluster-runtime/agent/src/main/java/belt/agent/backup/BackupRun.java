@@ -4,6 +4,7 @@ import belt.core.Deadline;
 import belt.core.Words;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
+import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,6 +40,9 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
         }
         restic.leader().report(new BackupEvent.Saved(saved));
         prune(catalog, Retention.expired(catalog.snapshots(), saved, plan.settings().keep()));
+        new SnapshotListing(plan.scope(), catalog.snapshots())
+                .dropsBefore(saved.getFirst())
+                .forEach(drop -> restic.log().accept(drop.describe() + ", which is kept"));
         saved.forEach(each ->
                 restic.log().accept("saved snapshot " + each.shortId() + " of " + each.volume()));
     }

@@ -1,11 +1,12 @@
 package belt.agent.backup;
 
+import belt.model.backup.SizeDrop;
 import belt.model.backup.VolumeSnapshot;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides which snapshots a successful backup replaces.
 final class Retention {
@@ -35,20 +36,49 @@ final class Retention {
                                                 saved.stream()
                                                         .anyMatch(each -> continues(each, old))))
                         .toList();
-        var withData = new HashSet<>(volumesWithData(saved));
+
         var expired = new ArrayList<VolumeSnapshot>();
         long kept = 1;
         for (List<VolumeSnapshot> capture : newestFirst) {
             VolumeSnapshot first = capture.getFirst();
             boolean wanted = first.pass() != VolumeSnapshot.Pass.LIVE && (keep <= 0 || kept < keep);
-            if (!wanted && withData.containsAll(volumesWithData(capture))) {
+            if (!wanted) {
                 expired.addAll(capture);
             } else if (first.complete()) {
                 kept++;
-                withData.addAll(volumesWithData(capture));
             }
         }
+        for (VolumeSnapshot newest : saved) {
+            keepFullSnapshots(
+                    Stream.concat(
+                                    all.stream()
+                                            .filter(old ->
+                                                    old.complete()
+                                                            && !old.equals(newest)
+                                                            && continues(newest, old)),
+                                    Stream.of(newest))
+                            .toList(),
+                    expired);
+        }
         return expired;
+    }
+
+    /// Takes the last capture before each drop in size out of `expired`. Later runs must still see the drop, so the capture after it stays
+    /// too unless the next remaining one is as small.
+    private static void keepFullSnapshots(
+            List<VolumeSnapshot> series, List<VolumeSnapshot> expired) {
+        for (SizeDrop drop : SizeDrop.in(series)) {
+            expired.removeIf(each -> each.capture().equals(drop.full().capture()));
+            boolean visible =
+                    series.stream()
+                            .skip(series.indexOf(drop.reduced()))
+                            .filter(each -> !expired.contains(each))
+                            .limit(1)
+                            .allMatch(next -> SizeDrop.isSharp(drop.full(), next));
+            if (!visible) {
+                expired.removeIf(each -> each.capture().equals(drop.reduced().capture()));
+            }
+        }
     }
 
     private static boolean continues(VolumeSnapshot current, VolumeSnapshot old) {
@@ -57,12 +87,5 @@ final class Retention {
                 && old.scope().equals(current.scope())
                 && old.volume().equals(current.volume())
                 && old.job().equals(current.job());
-    }
-
-    private static List<String> volumesWithData(List<VolumeSnapshot> capture) {
-        return capture.stream()
-                .filter(each -> !each.isEmpty())
-                .map(VolumeSnapshot::volume)
-                .toList();
     }
 }

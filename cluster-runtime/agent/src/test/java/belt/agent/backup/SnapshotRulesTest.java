@@ -26,13 +26,14 @@ class SnapshotRulesTest {
     private static final BackupScope STAGING = new BackupScope("staging", "");
 
     private final List<VolumeSnapshot> all = new ArrayList<>();
+    private int taken;
 
     private VolumeSnapshot add(BackupScope scope, String dataSet, long bytes, boolean complete) {
-        String id = "s" + all.size();
+        String id = "s" + ++taken;
         all.add(
                 new VolumeSnapshot(
                         id,
-                        Instant.ofEpochSecond(all.size()),
+                        Instant.ofEpochSecond(taken),
                         "data",
                         scope,
                         dataSet,
@@ -106,6 +107,31 @@ class SnapshotRulesTest {
         assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a", 0, true)), 1))
                 .containsExactly(empty, older);
         assertThat(latest(PRODUCTION, "a")).isEmpty();
+    }
+
+    private void backUpKeepingOne(long bytes) {
+        all.removeAll(Retention.expired(all, List.of(add(PRODUCTION, "a", bytes, true)), 1));
+    }
+
+    @Test
+    void theSnapshotBeforeASharpDropStaysUntilTheVolumeHasGrownBack() {
+        VolumeSnapshot full = add(PRODUCTION, "a", 1000, true);
+        for (long bytes : List.of(400L, 410L, 700L, 0L, 800L, 850L)) {
+            backUpKeepingOne(bytes);
+            assertThat(all).contains(full).hasSizeLessThan(5);
+            assertThat(latest(PRODUCTION, "a")).isEmpty();
+        }
+        for (long bytes : List.of(950L, 600L, 400L)) {
+            backUpKeepingOne(bytes);
+            assertThat(all).containsExactly(latest(PRODUCTION, "a").orElseThrow());
+        }
+    }
+
+    @Test
+    void aReinitializedVolumeIsNotLatest() {
+        add(PRODUCTION, "lost", 1000, true);
+        add(PRODUCTION, "blank", 40, true);
+        assertThat(latest(PRODUCTION, "blank")).isEmpty();
     }
 
     @Test

@@ -59,9 +59,29 @@ public record SnapshotListing(BackupScope scope, List<VolumeSnapshot> snapshots)
                                 .anyMatch(each ->
                                         each.dataSet().isEmpty()
                                                 && each.time().isAfter(newest.time()));
-        return emptied || overtaken || (isForeign(newest) && !dataSet.isEmpty())
+        return emptied
+                        || !dropsBefore(newest).isEmpty()
+                        || overtaken
+                        || (isForeign(newest) && !dataSet.isEmpty())
                 ? Optional.empty()
                 : Optional.of(newest);
+    }
+
+    /// The drops in size that a restore of the snapshot would keep. Earlier volumes of the same name in its cluster count too.
+    public List<SizeDrop> dropsBefore(VolumeSnapshot snapshot) {
+        return capturedWith(snapshot).stream()
+                .flatMap(last ->
+                        SizeDrop.in(
+                                of(last.volume()).stream()
+                                        .filter(each ->
+                                                each.complete()
+                                                        && !each.time().isAfter(last.time())
+                                                        && each.scope()
+                                                                .cluster()
+                                                                .equals(last.scope().cluster()))
+                                        .toList())
+                                .stream())
+                .toList();
     }
 
     /// Whether another cluster is known to have taken the snapshot.

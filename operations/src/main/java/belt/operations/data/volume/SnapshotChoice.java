@@ -3,12 +3,14 @@ package belt.operations.data.volume;
 import belt.client.ClaimSummary;
 import belt.core.BeltException;
 import belt.model.VolumeIdentity;
+import belt.model.backup.SizeDrop;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The snapshots of one volume, and the one that an operator means.
 ///
@@ -89,9 +91,14 @@ public record SnapshotChoice(SnapshotListing listing, String volume, String data
                                                 + volume
                                                 + " is ambiguous: choose one with --snapshot")
                                 .withDetail(
-                                        matches.reversed().stream()
-                                                .limit(MAX_SHOWN)
-                                                .map(this::describe)
+                                        Stream.concat(
+                                                        listing
+                                                                .dropsBefore(matches.getLast())
+                                                                .stream()
+                                                                .map(SizeDrop::describe),
+                                                        matches.reversed().stream()
+                                                                .limit(MAX_SHOWN)
+                                                                .map(this::describe))
                                                 .collect(Collectors.joining("\n")))
                                 .withRemedy("belt volume snapshots " + volume));
     }
