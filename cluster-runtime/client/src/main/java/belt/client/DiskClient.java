@@ -61,6 +61,11 @@ public final class DiskClient {
         post(volume, "activate", body(identity));
     }
 
+    /// Replaces a claimed path of the node with its sealed copy.
+    public void replacePath(String claim, VolumeIdentity identity) {
+        post(claim, "replace-path", body(identity));
+    }
+
     /// Turns the volume into a retained copy, provided that it has this identity.
     public void retire(String volume, @Nullable VolumeIdentity identity) {
         post(volume, "retire", body(identity));

@@ -154,6 +154,16 @@ public final class VolumeCatalog {
         return sources;
     }
 
+    /// Removes a container unless it is already gone.
+    ///
+    /// @throws BeltException.Conflict if it is running
+    public void removeStopped(String container) throws InterruptedException {
+        try {
+            api.delete("/containers/" + EngineApi.encode(container) + "?v=1");
+        } catch (BeltException.NotFound _) { // already removed
+        }
+    }
+
     /// Removes a volume, and the stopped task containers that refer to it.
     ///
     /// @throws BeltException.Conflict if another container refers to it

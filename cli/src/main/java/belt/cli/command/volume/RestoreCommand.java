@@ -15,6 +15,7 @@ import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
 import belt.operations.data.volume.VolumeProblem;
+import belt.operations.data.volume.VolumeRestore;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Phrase;
@@ -29,13 +30,17 @@ final class RestoreCommand implements Command {
     private final Opt<String> snapshot =
             Opt.of("--snapshot", "ID", RestoreCommand::snapshot)
                     .orElse(SnapshotChoice.LATEST)
-                    .help("ID of the snapshot to restore, or latest");
+                    .help(
+                            "ID of the snapshot to restore, or latest; add IDs for the task's other volumes after commas");
+    private final Opt<Boolean> allowEmpty =
+            Opt.flag("--allow-empty")
+                    .help("continue if another volume on the lost node has no snapshot");
 
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, "volume restore", "Restore a volume from a backup")
                 .arguments("VOLUME [NODE]")
-                .options(snapshot)
+                .options(snapshot, allowEmpty)
                 .example(
                         "belt volume restore shop_data node3",
                         "restore on node3 after losing the original node")
@@ -48,7 +53,7 @@ final class RestoreCommand implements Command {
     }
 
     private static String snapshot(String text) {
-        if (!text.matches(SnapshotChoice.LATEST + "|[0-9a-f]{4,64}")) {
+        if (!text.matches("(" + SnapshotChoice.LATEST + "|[0-9a-f]{4,64})(,[0-9a-f]{4,64})*")) {
             throw new IllegalArgumentException(
                     "expected latest or a snapshot ID, such as 4bba301e");
         }
@@ -84,13 +89,26 @@ final class RestoreCommand implements Command {
                                                         "its matching snapshot, if there is one, on {0}",
                                                         node.hostname())))
                         .toList();
-        return Execution.of(call, plan)
+        Stream<PlannedChange> lost =
+                restore.lost().stream()
+                        .map(name ->
+                                PlannedChange.update(
+                                        "volume",
+                                        name,
+                                        Phrase.of(
+                                                "volume.restore-recreate",
+                                                "has no backup, and is recreated on {0}",
+                                                node.hostname())));
+        var request =
+                new VolumeRestore.Request(
+                        List.of(call.get(snapshot).split(",")), call.has(allowEmpty));
+        return Execution.of(call, Stream.concat(plan.stream(), lost).toList())
                 .guarded(() ->
                         restore.findLoss()
                                 .ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS)))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        restore.run(call.get(snapshot))
+                        restore.run(request)
                                 .forEach(name ->
                                         call.out()
                                                 .result(

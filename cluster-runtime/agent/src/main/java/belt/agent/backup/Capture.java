@@ -2,11 +2,13 @@ package belt.agent.backup;
 
 import belt.core.Durations;
 import belt.core.RandomId;
+import belt.model.ProjectMount;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +45,20 @@ final class Capture {
             long diskBytes,
             String parent,
             @Nullable Instant flushed) {
+        /// Excludes belt's own files in the volume of a bind mount.
+        long userBytes(TreeState whole) throws IOException {
+            Path content = data.resolve(ProjectMount.CONTENT);
+            boolean bind =
+                    member.volume().contains(ProjectMount.VOLUME_INFIX)
+                            && !ProjectMount.isNodePath(member.volume())
+                            && Files.exists(content, LinkOption.NOFOLLOW_LINKS);
+            return (bind ? TreeState.of(content) : whole).bytes();
+        }
+
+        SqliteLogs logs() {
+            return new SqliteLogs(data);
+        }
+
         Path directory() {
             return Objects.requireNonNull(data.getParent());
         }
@@ -96,6 +112,10 @@ final class Capture {
                         Stream.concat(Stream.of("forget", "-q"), written.stream()).toList());
             }
             throw e;
+        } finally {
+            for (Source source : sources) {
+                source.logs().clear();
+            }
         }
     }
 
@@ -191,13 +211,22 @@ final class Capture {
         arguments.addAll(
                 SnapshotCatalog.options(
                         plan, source.member(), capture, pass, bytes, source.diskBytes()));
-        arguments.add(String.valueOf(source.data().getFileName()));
+        arguments.add("./" + source.data().getFileName());
+        if (source.logs().exist()) {
+            arguments.add("./" + source.logs().directory().getFileName());
+        }
         return arguments;
     }
 
     private String captureRunning() throws IOException, InterruptedException {
         String capture = RandomId.next();
         for (Source source : sources) {
+            if (!collectLogs(source, restic) || source.logs().exist()) {
+                throw new BackupFailure(
+                        "a SQLite database in "
+                                + source.member().volume()
+                                + " is mounted as a single file, and its log can only be captured while the container is paused; remove pause: false");
+            }
             Programs.Result result =
                     restic.runWhenUnlocked(
                             source.directory(),
@@ -205,7 +234,7 @@ final class Capture {
                                     source,
                                     capture,
                                     VolumeSnapshot.Pass.SINGLE,
-                                    TreeState.of(source.data()).bytes()));
+                                    source.userBytes(TreeState.of(source.data()))));
             remember(result);
             if (!missedOnlyDeletedFiles(result)) {
                 result.require("backing up " + source.member().volume());
@@ -250,6 +279,9 @@ final class Capture {
             Restic bounded = restic.within(limit);
             Instant start = restic.programs().clock().instant();
             for (Source source : sources) {
+                if (!collectLogs(source, bounded)) {
+                    return Attempt.CHANGED;
+                }
                 if (source.flushed() != null) {
                     TreeState.invalidateChangedSince(source.data(), source.flushed());
                 }
@@ -266,7 +298,7 @@ final class Capture {
                                         source.flushed() == null
                                                 ? VolumeSnapshot.Pass.SINGLE
                                                 : VolumeSnapshot.Pass.FINAL,
-                                        before.get(i).bytes()));
+                                        source.userBytes(before.get(i))));
                 remember(result);
                 if (bounded.programs().deadline().passed()) {
                     throw new BackupFailure(
@@ -294,6 +326,14 @@ final class Capture {
                                     + " ms");
             return unchanged ? Attempt.SAVED : Attempt.CHANGED;
         }
+    }
+
+    private boolean collectLogs(Source source, Restic bounded)
+            throws IOException, InterruptedException {
+        return source.logs()
+                .collect(
+                        workloads.fileMounts(source.member().volume(), source.data()),
+                        bounded.programs());
     }
 
     private List<TreeState> states() throws IOException {

@@ -1,9 +1,11 @@
 package belt.agent.backup;
 
 import belt.agent.volume.LocalVolumes;
+import belt.agent.volume.NodePath;
 import belt.core.Deadline;
 import belt.core.Durations;
 import belt.model.LocalVolume;
+import belt.model.ProjectMount;
 import belt.model.TaskId;
 import belt.model.backup.BackupPlan;
 import belt.model.setting.BackupSettings;
@@ -13,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Pauses containers and runs hooks with the node's `docker` command, which can resume containers after beltd has died.
@@ -32,9 +37,19 @@ record DockerWorkloads(
     private static final int PAUSE_ATTEMPTS = 3;
     private static final int MAX_HOOK_LINES = 200;
 
+    /// Keeps the output of `docker inspect` below the limit of {@link Programs}.
+    private static final int INSPECT_BATCH = 20;
+
     @Override
     public Path requireData(BackupPlan.Member member) throws IOException, InterruptedException {
         String name = member.volume();
+        if (ProjectMount.isNodePath(name)) {
+            Path path = NodePath.of(name).path();
+            if (Files.notExists(path)) {
+                throw new BackupFailure(path + " does not exist on this node");
+            }
+            return path;
+        }
         JsonValue volume = JsonValue.parse(docker("volume", "inspect", name)).elements().getFirst();
         Optional<LocalVolume> local =
                 volumes.list().volumes().stream()
@@ -65,14 +80,12 @@ record DockerWorkloads(
     public void runHook(BackupSettings settings) throws IOException, InterruptedException {
         awaitStartedWriters(List.of(settings.volume()));
         String container =
-                docker(
-                                "ps",
-                                "-q",
-                                "-f",
-                                "volume=" + settings.volume(),
-                                "-f",
-                                "label=com.docker.swarm.service.name=" + settings.service())
-                        .lines()
+                users(
+                                settings.volume(),
+                                "--filter=label=com.docker.swarm.service.name="
+                                        + settings.service())
+                        .stream()
+                        .map(InspectedContainer::id)
                         .findFirst()
                         .orElseThrow(() ->
                                 new BackupFailure(
@@ -173,47 +186,73 @@ record DockerWorkloads(
             throws IOException, InterruptedException {
         Deadline deadline = programs.within(START_TIMEOUT).deadline();
         do {
-            List<JsonValue> writers = writers(names);
-            if (writers.stream()
-                    .noneMatch(each ->
-                            each.at("State").at("Health").at("Status").text().equals("starting"))) {
-                return writers.stream().map(each -> each.at("Id").text()).toList();
+            var writers = new ArrayList<InspectedContainer>();
+            for (String name : names) {
+                for (InspectedContainer each : users(name, "--filter=status=running")) {
+                    if (each.mountsOf(name).stream().anyMatch(InspectedContainer::isWritable)) {
+                        writers.add(each);
+                    }
+                }
+            }
+            if (writers.stream().noneMatch(InspectedContainer::isStarting)) {
+                return writers.stream().map(InspectedContainer::id).distinct().toList();
             }
         } while (deadline.pause(Duration.ofSeconds(1)));
         throw new BackupFailure(
                 "a container that uses " + String.join(", ", names) + " is still starting");
     }
 
-    private List<JsonValue> writers(List<String> names) throws IOException, InterruptedException {
-        var ids = new TreeSet<String>();
-        for (String name : names) {
-            docker("ps", "-q", "-f", "status=running", "-f", "volume=" + name)
-                    .lines()
-                    .forEach(ids::add);
+    /// The containers that mount a volume or node path.
+    ///
+    /// @param selection an option of `docker ps`
+    private List<InspectedContainer> users(String name, String selection)
+            throws IOException, InterruptedException {
+        String ids =
+                ProjectMount.isNodePath(name)
+                        ? docker("ps", "-q", selection)
+                        : docker("ps", "-q", selection, "-f", "volume=" + name);
+        var users = new ArrayList<InspectedContainer>();
+        for (List<String> batch :
+                ids.lines().gather(Gatherers.windowFixed(INSPECT_BATCH)).toList()) {
+            Programs.Result result =
+                    programs.within(ENGINE_TIMEOUT)
+                            .run(
+                                    directory,
+                                    Stream.concat(
+                                                    Stream.of("docker", "container", "inspect"),
+                                                    batch.stream())
+                                            .toList());
+            for (JsonValue each :
+                    JsonValue.parse(
+                                    result.err().contains("No such container")
+                                            ? result.out()
+                                            : result.require("docker inspect"))
+                            .elements()) {
+                var container = new InspectedContainer(each);
+                if (!container.mountsOf(name).isEmpty()) {
+                    users.add(container);
+                }
+            }
         }
-        if (ids.isEmpty()) {
-            return List.of();
+        return users;
+    }
+
+    @Override
+    public List<FileMount> fileMounts(String volume, Path data)
+            throws IOException, InterruptedException {
+        var mounts = new ArrayList<FileMount>();
+        var seen = new HashSet<Path>();
+        for (InspectedContainer container :
+                users(volume, "--all").stream()
+                        .sorted(Comparator.comparing(InspectedContainer::lastRunning).reversed())
+                        .toList()) {
+            for (FileMount mount : container.fileMounts(volume, data)) {
+                if (seen.add(mount.file()) || container.isRunning()) {
+                    mounts.add(mount);
+                }
+            }
         }
-        Programs.Result result =
-                programs.within(ENGINE_TIMEOUT)
-                        .run(
-                                directory,
-                                Stream.concat(
-                                                Stream.of("docker", "container", "inspect"),
-                                                ids.stream())
-                                        .toList());
-        return JsonValue.parse(
-                        result.err().contains("No such container")
-                                ? result.out()
-                                : result.require("docker inspect"))
-                .elements()
-                .stream()
-                .filter(container ->
-                        container.at("Mounts").elements().stream()
-                                .anyMatch(mount ->
-                                        names.contains(mount.at("Name").text())
-                                                && mount.at("RW").text().equals("true")))
-                .toList();
+        return mounts;
     }
 
     /// Ends the hook and the pause of an interrupted run.

@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.model.ProjectMount;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,12 +63,19 @@ record SnapshotDownload(Restic restic) {
             }
         }
         try (Stream<Path> entries = Files.list(target)) {
-            List<Path> roots = entries.toList();
-            if (roots.size() != 1
+            List<Path> roots = entries.filter(each -> !SqliteLogs.isDirectoryOfLogs(each)).toList();
+            boolean file =
+                    roots.size() == 1
+                            && ProjectMount.isNodePath(snapshot.volume())
+                            && Files.isRegularFile(roots.getFirst(), LinkOption.NOFOLLOW_LINKS);
+            if (file) {
+                Files.delete(directory);
+            } else if (roots.size() != 1
                     || !Files.isDirectory(roots.getFirst(), LinkOption.NOFOLLOW_LINKS)) {
                 throw new BackupFailure(
                         "snapshot " + snapshot.shortId() + " does not contain a volume");
             }
+            new SqliteLogs(roots.getFirst()).apply();
             Files.move(roots.getFirst(), directory, StandardCopyOption.ATOMIC_MOVE);
         }
         Files.delete(target);

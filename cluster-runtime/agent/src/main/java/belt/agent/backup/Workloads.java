@@ -23,4 +23,13 @@ interface Workloads {
 
     /// Pauses the containers that can write to the volumes. They resume by themselves after the limit.
     Pause pause(List<String> volumes, Duration limit) throws IOException, InterruptedException;
+
+    /// A container's mount of a single file.
+    ///
+    /// @param file its path on the node
+    /// @param target its path in the container
+    record FileMount(Path file, String container, String target) {}
+
+    /// The writable single-file mounts in a volume: those of running containers, or else that of the container that used the file last.
+    List<FileMount> fileMounts(String volume, Path data) throws IOException, InterruptedException;
 }

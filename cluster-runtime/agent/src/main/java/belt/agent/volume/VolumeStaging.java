@@ -7,8 +7,10 @@ import belt.engine.VolumeCatalog;
 import belt.linux.Command;
 import belt.model.CopyMetadata;
 import belt.model.CopyMetadata.State;
+import belt.model.ProjectMount;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +44,9 @@ public final class VolumeStaging {
     public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException {
         String purpose = "stage a copy of volume " + volume;
+        if (ProjectMount.isNodePath(volume)) {
+            return storage.locked(purpose, () -> NodePath.of(volume).stage(identity));
+        }
         storage.change(
                 purpose,
                 () -> {
@@ -80,6 +85,10 @@ public final class VolumeStaging {
     /// Writes a staged copy to disk and marks it complete. Only then may a claim name it.
     public void seal(String volume, VolumeIdentity identity) throws InterruptedException {
         String purpose = "seal the copy of volume " + volume;
+        if (ProjectMount.isNodePath(volume)) {
+            storage.change(purpose, () -> NodePath.of(volume).seal(identity));
+            return;
+        }
         Path data = storage.locked(purpose, () -> requireStaged(volume, identity).data());
         Command.of("sync", "-f", data.toString()).within(VolumeStorage.DISK_TIMEOUT).output();
         storage.change(
@@ -119,12 +128,53 @@ public final class VolumeStaging {
         storage.change(
                 "discard the copy of volume " + volume,
                 () -> {
+                    if (ProjectMount.isNodePath(volume)) {
+                        NodePath.of(volume).discard(identity);
+                    }
                     Optional<Copy> copy = findStaged(volume, identity);
                     if (copy.isPresent() && copy.get().metadata().state() != State.RETAINED) {
                         storage.delete(copy.get());
                     }
                 });
         storage.emptyTrash();
+    }
+
+    /// Replaces a claimed path of the node with its sealed copy. Such a path has no identity, so its claim cannot name the copy.
+    public void replacePath(String claim, VolumeIdentity identity) throws InterruptedException {
+        if (!ProjectMount.isNodePath(claim)) {
+            throw VolumeStorage.conflict(claim + " is not a path of the node");
+        }
+        storage.change(
+                "restore " + claim,
+                () -> {
+                    NodePath path = NodePath.of(claim);
+                    for (VolumeWriter writer : catalog.writers()) {
+                        if (writer.isBind() && path.contains(Path.of(writer.source()))) {
+                            throw VolumeStorage.conflict(
+                                    "the running container "
+                                            + writer.container()
+                                            + " mounts "
+                                            + writer.source());
+                        }
+                    }
+                    for (VolumeWriter writer : catalog.taskWriters()) {
+                        if (writer.isBind() && path.contains(Path.of(writer.source()))) {
+                            catalog.removeStopped(writer.container());
+                        }
+                    }
+                    path.activate(identity);
+                });
+    }
+
+    /// A container that mounts a database file has its write-ahead log, which would corrupt any other copy of the database.
+    private void removeStoppedUsers(String volume) throws InterruptedException {
+        if (volume.contains(ProjectMount.VOLUME_INFIX) && !catalog.mounted().contains(volume)) {
+            for (VolumeWriter writer : catalog.taskWriters()) {
+                if (writer.source().equals(volume)) {
+                    catalog.removeStopped(writer.container());
+                }
+            }
+        }
     }
 
     boolean activate(String volume, VolumeIdentity identity) throws InterruptedException {
@@ -143,6 +193,7 @@ public final class VolumeStaging {
                     requireReplaceable(volume);
                     EngineVolume target =
                             catalog.create(volume, copy.metadata().labels(), Map.of());
+                    removeStoppedUsers(volume);
                     retainContent(target, false);
                     // The identity takes effect with the rename: see identityOf.
                     new IdentityFile(identity, false).write(target.mountpoint());

@@ -21,12 +21,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupRunIT {
+    private static final String EMPTY_BIND = "shop_bind-data-uploads";
+
     @TempDir Path directory;
 
     @Test
     void capturesAllVolumesAtThePauseIncludingMappedWrites() throws Exception {
         var job = new DirectoryJob(directory, directory + "/repository", Map.of());
         job.volumes.put("wal", VolumeIdentity.create());
+        job.volumes.put(EMPTY_BIND, VolumeIdentity.create());
+        Files.createDirectory(job.data(EMPTY_BIND).resolve("content"));
+        Files.writeString(job.data(EMPTY_BIND).resolve("shipped"), "not the user's data");
         job.write("wal", "early");
         VolumeSnapshot snapshot;
         try (var file = new RandomAccessFile(job.data("data") + "/rows", "rw")) {
@@ -54,7 +59,8 @@ class BackupRunIT {
         }
 
         SnapshotListing listing = job.list();
-        assertThat(listing.snapshots()).hasSize(2).isEqualTo(listing.capturedWith(snapshot));
+        assertThat(listing.of(EMPTY_BIND).getFirst().bytes()).isZero();
+        assertThat(listing.snapshots()).hasSize(3).isEqualTo(listing.capturedWith(snapshot));
         assertThat(Files.readAllBytes(job.restore(snapshot).resolve("rows"))[0])
                 .isEqualTo((byte) 2);
         assertThat(job.restore(listing.of("wal").getFirst()).resolve("rows")).hasContent("late");

@@ -156,4 +156,9 @@ final class DirectoryJob implements BackupLeader, Workloads {
         beforePause.run();
         return () -> {};
     }
+
+    @Override
+    public List<FileMount> fileMounts(String volume, Path data) {
+        return List.of();
+    }
 }

@@ -65,6 +65,11 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
         require().staging().remove(volume, id);
     }
 
+    @Override
+    public void replacePath(String claim, VolumeIdentity identity) throws InterruptedException {
+        require().staging().replacePath(claim, identity);
+    }
+
     private EngineVolumes require() {
         return volumes.orElseThrow(() ->
                 new BeltException.InvalidInput(

@@ -5,10 +5,14 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.VolumeIdentity;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
 /// for the exchange, and not at all if a download fails. An instance runs once.
@@ -38,6 +43,13 @@ public final class VolumeRestore {
 
     /// What to restore from the repository of each job.
     private final Map<BackupJob, List<VolumeSnapshot>> chosen = new LinkedHashMap<>();
+
+    /// The volumes of a lost node that go to the target without a snapshot.
+    private final List<ClaimedVolume> recreated = new ArrayList<>();
+
+    /// @param snapshots the beginnings of ids, or `latest`; the first is for the job's volume, the others for volumes that were captured separately
+    /// @param allowEmpty whether volumes of a lost node may start without their data if they have no snapshot
+    public record Request(List<String> snapshots, boolean allowEmpty) {}
 
     /// @param target the node that has the volumes afterwards
     /// @throws BeltException.Refused if a service would not run afterwards
@@ -104,6 +116,19 @@ public final class VolumeRestore {
                 .toList();
     }
 
+    /// The volumes of the same tasks that have no backup and are lost with their node.
+    public List<String> lost() {
+        return group.stream()
+                .filter(this::isLost)
+                .map(ClaimedVolume::name)
+                .filter(name -> !affected().contains(name))
+                .toList();
+    }
+
+    private boolean isLost(ClaimedVolume other) {
+        return changesNode() && !other.reachable();
+    }
+
     /// What the operator has to accept; empty if the volumes have no data in this cluster yet.
     public Optional<String> findLoss() {
         return affected().isEmpty()
@@ -112,24 +137,30 @@ public final class VolumeRestore {
                         "data written to "
                                 + String.join(", ", affected())
                                 + " since the snapshot is lost"
+                                + (lost().isEmpty()
+                                        ? ""
+                                        : "; so is everything that containers wrote to "
+                                                + String.join(", ", lost())
+                                                + ", for which there is no backup")
                                 + VolumeMove.findLoss(group)
                                         .filter(_ -> changesNode())
                                         .map(loss -> "; " + loss)
                                         .orElse(""));
     }
 
-    /// @param snapshot the beginning of an id, or `latest`
     /// @return the restored volumes
-    public List<String> run(String snapshot) throws InterruptedException {
+    public List<String> run(Request request) throws InterruptedException {
+        String snapshot = request.snapshots().getFirst();
         if (!handovers.create(group, target).supportsIdentities()) {
             return runWithoutIdentities(snapshot);
         }
-        choose(job, snapshot);
+        choose(job, list(job, snapshot), snapshot);
         for (ClaimedVolume other : group) {
             if (!chosenVolumes().contains(other.name())) {
-                handleUncaptured(other, snapshot);
+                handleUncaptured(other, request);
             }
         }
+        requireChosen(request.snapshots());
         ClusterClient manager = apis.manager().client();
         List<ClaimedVolume> restored =
                 chosenVolumes().stream()
@@ -143,7 +174,10 @@ public final class VolumeRestore {
                         manager,
                         job.stackLabels().getOrDefault(StackLabel.NAME, ""),
                         oldestSnapshotTime());
-        var handover = handovers.create(restored, target);
+        var handover =
+                handovers.create(
+                        Stream.concat(restored.stream(), recreated.stream()).distinct().toList(),
+                        target);
         handover.requireNoForeignWriter();
         var copies = new HashMap<String, VolumeIdentity>();
         try {
@@ -158,7 +192,7 @@ public final class VolumeRestore {
                 }
                 fetch(source.getKey(), fetches);
             }
-            handover.run(() -> copies);
+            handover.run(() -> replacePaths(copies));
         } finally {
             if (!handover.mayHaveCommitted()) {
                 discard(copies);
@@ -169,8 +203,50 @@ public final class VolumeRestore {
         return chosenVolumes();
     }
 
+    private void requireChosen(List<String> ids) {
+        for (String id : ids) {
+            if (!id.equals(SnapshotChoice.LATEST)
+                    && chosen.values().stream()
+                            .flatMap(List::stream)
+                            .noneMatch(each -> each.id().startsWith(id))) {
+                throw new BeltException.OperationFailed(
+                                VolumeProblem.COPY_FAILED,
+                                "snapshot "
+                                        + id
+                                        + " belongs to no other volume that this restore can replace")
+                        .withRemedy("belt volume snapshots " + job.volume());
+            }
+        }
+    }
+
+    /// Activates the copies of node paths, which claims cannot name.
+    ///
+    /// @return the other copies
+    private Map<String, VolumeIdentity> replacePaths(Map<String, VolumeIdentity> copies)
+            throws InterruptedException {
+        var volumes = new HashMap<>(copies);
+        for (Map.Entry<String, VolumeIdentity> copy : copies.entrySet()) {
+            if (ProjectMount.isNodePath(copy.getKey())) {
+                try {
+                    apis.of(apis.requireMachine(target))
+                            .disk()
+                            .replacePath(copy.getKey(), copy.getValue());
+                } catch (BeltException.NotFound _) {
+                    throw BackupRepository.tooOld(target);
+                }
+                out.say(
+                        "any replaced data of %s is kept next to the path on %s, with the suffix .replaced-%s"
+                                .formatted(
+                                        copy.getKey(), target.hostname(), copy.getValue().copy()));
+                volumes.remove(copy.getKey());
+            }
+        }
+        return volumes;
+    }
+
     private List<String> runWithoutIdentities(String snapshot) throws InterruptedException {
-        if (volume.claim().identity() != null && !volume.claim().adopting()) {
+        if (ProjectMount.isNodePath(volume.name())
+                || (volume.claim().identity() != null && !volume.claim().adopting())) {
             throw BackupRepository.tooOld(target);
         }
         for (ClaimedVolume other : group) {
@@ -204,17 +280,19 @@ public final class VolumeRestore {
         return chosen.values().stream().flatMap(List::stream).map(VolumeSnapshot::volume).toList();
     }
 
-    private void choose(BackupJob source, String wanted) throws InterruptedException {
-        SnapshotChoice choice;
+    private SnapshotChoice list(BackupJob source, String wanted) throws InterruptedException {
         try {
-            choice =
-                    SnapshotChoice.of(
-                            repositories.apply(source, target).list(wanted),
-                            source.volume(),
-                            findClaimed(source.volume()).map(ClaimedVolume::claim));
+            return SnapshotChoice.of(
+                    repositories.apply(source, target).list(wanted),
+                    source.volume(),
+                    findClaimed(source.volume()).map(ClaimedVolume::claim));
         } catch (BeltException.OperationFailed e) {
             throw notFetched(e);
         }
+    }
+
+    private void choose(BackupJob source, SnapshotChoice choice, String wanted)
+            throws InterruptedException {
         VolumeSnapshot snapshot = choice.require(wanted);
         out.say(
                 "fetching the snapshot "
@@ -252,18 +330,80 @@ public final class VolumeRestore {
     }
 
     /// Deals with a volume of the same task that was not captured with the snapshot. It must not stay behind on another node.
-    private void handleUncaptured(ClaimedVolume other, String snapshot)
+    private void handleUncaptured(ClaimedVolume other, Request request)
             throws InterruptedException {
-
-        Optional<BackupJob> own = BackupJob.find(other.services(), other.name());
-        if (own.isPresent()
+        BackupJob own = BackupJob.find(other.services(), other.name()).orElse(null);
+        boolean latest = isLost(other) || request.snapshots().contains(SnapshotChoice.LATEST);
+        if (own != null
                 && affected().contains(other.name())
-                && snapshot.equals(SnapshotChoice.LATEST)) {
-            out.warn(uncaptured(other) + ": it gets its own latest snapshot");
-            choose(own.get(), snapshot);
+                && (latest || request.snapshots().size() > 1)) {
+            SnapshotChoice choice = list(own, request.snapshots().getLast());
+            Optional<String> named =
+                    request.snapshots().stream()
+                            .filter(id ->
+                                    choice.all().stream()
+                                            .anyMatch(each -> each.id().startsWith(id)))
+                            .findFirst();
+            if (named.isPresent()) {
+                choose(own, choice, named.get());
+                return;
+            }
+            if (latest
+                    && (!isLost(other)
+                            || choice.all().stream().anyMatch(VolumeSnapshot::complete))) {
+                out.warn(uncaptured(other) + ": it gets its own latest snapshot");
+                choose(own, choice, SnapshotChoice.LATEST);
+                return;
+            }
+        }
+        if (isLost(other)) {
+            recreate(other, request);
         } else {
             leaveUnchanged(other);
         }
+    }
+
+    /// The claim moves in the same transaction as the restored ones, so no task starts in between.
+    private void recreate(ClaimedVolume other, Request request) throws InterruptedException {
+        if (!request.allowEmpty() && !isReproducible(other)) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            "volume %s belongs to the same task and has no snapshot, so its data is only on %s"
+                                    .formatted(other.name(), other.claim().hostname()))
+                    .withDetail("bring that node back, or continue without this volume's data")
+                    .withRemedy(
+                            "belt volume restore --allow-empty --snapshot "
+                                    + String.join(",", request.snapshots())
+                                    + " "
+                                    + job.volume()
+                                    + " "
+                                    + target.hostname());
+        }
+        out.warn(
+                "volume %s has no snapshot; it is recreated on %s unless that node has an earlier copy"
+                        .formatted(other.name(), target.hostname()));
+        recreated.add(other);
+    }
+
+    /// Whether the image or the project's files fill the volume again.
+    private boolean isReproducible(ClaimedVolume other) throws InterruptedException {
+        return AnonymousVolumes.isAnonymous(other.name())
+                || apis.manager()
+                        .client()
+                        .volumes()
+                        .reported()
+                        .getOrDefault(other.claim().nodeId(), NodeVolumes.NONE)
+                        .find(other.name())
+                        .filter(local -> local.bind() != null)
+                        .map(LocalVolume::hasOnlyShippedFiles)
+                        .orElseGet(() ->
+                                other.services().stream()
+                                        .flatMap(service ->
+                                                service.spec().container().projectMounts().stream())
+                                        .anyMatch(files ->
+                                                files.source().equals(other.name())
+                                                        && !files.seedOnly()
+                                                        && !files.image().isEmpty()));
     }
 
     private static String uncaptured(ClaimedVolume other) {
@@ -280,13 +420,14 @@ public final class VolumeRestore {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,
                             problem + ", so it would stay on " + other.claim().hostname())
-                    .withDetail("move the task's volumes first, then restore")
+                    .withDetail(
+                            other.reachable()
+                                    ? "move the task's volumes first, then restore"
+                                    : "the target or a manager is too old to restore without it")
                     .withRemedy(
-                            "belt volume move "
-                                    + (other.reachable() ? "" : "--no-copy ")
-                                    + other.name()
-                                    + " "
-                                    + target.hostname());
+                            !other.reachable()
+                                    ? "belt upgrade"
+                                    : "belt volume move " + other.name() + " " + target.hostname());
         }
     }
 

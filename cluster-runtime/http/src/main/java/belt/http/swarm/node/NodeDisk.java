@@ -28,4 +28,6 @@ public interface NodeDisk {
     void retire(String volume, @Nullable VolumeIdentity identity) throws InterruptedException;
 
     void remove(String volume, String id) throws InterruptedException;
+
+    void replacePath(String claim, VolumeIdentity identity) throws InterruptedException;
 }

@@ -91,6 +91,7 @@ public final class NodeDiskApi {
                             "volume " + volume + " has no staged copy with this identity");
                 }
             }
+            case "replace-path" -> disk.replacePath(volume, identity(body));
             case "retire" -> disk.retire(volume, VolumeJson.readIdentity(body));
             case "remove-copy" -> disk.remove(volume, body.text("ID"));
             default -> throw ApiError.notFound("page not found");
