@@ -111,7 +111,7 @@ class BindMountsTest {
                     .containsExactly("shop_bind-data-data");
 
             Files.writeString(folder.resolve("site.conf"), "blue");
-            Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("local"), "x");
+
             world.run().belt(0, DEPLOY);
             ServiceSummary web = api.services().require("shop_web");
             assertThat(onWorker(world, web.spec())).hasContent("blue");
@@ -132,8 +132,9 @@ class BindMountsTest {
         run.belt(0, "up", "--plan");
         assertThat(run.out).contains("./site.conf", "shipped read-only", "starts empty");
         Files.delete(folder.resolve("site.conf"));
-        run.belt(2, "up", "--plan");
-        assertThat(run.err).contains("./site.conf does not exist", "bind.missing");
+        run.belt(0, "up", "--plan");
+        assertThat(run.err).contains("./site.conf does not exist");
+        assertThat(folder.resolve("site.conf")).doesNotExist();
     }
 
     @Test
@@ -173,7 +174,7 @@ class BindMountsTest {
                     new NodeVolumes(
                             List.of(
                                     new LocalVolume(
-                                            "shop_bind-files-app",
+                                            "shop_bind-data-app",
                                             false,
                                             VolumeIdentity.create(),
                                             false,

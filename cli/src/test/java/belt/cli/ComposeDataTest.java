@@ -163,7 +163,7 @@ class ComposeDataTest {
         cluster.tasks().exit(FakeTask.ofService("shop_migrate"), 1);
         Files.writeString(code, "2");
         assertThat(compose(0, "up --plan"))
-                .containsPattern("bind content: shop_bind-files-app, version \\p{XDigit}+\n");
+                .containsPattern("bind content: shop_bind-data-app, version \\p{XDigit}+\n");
         compose(1, "up -d");
         compose(0, "rollback -y");
         assertThat(cluster.tasks().all()).filteredOn(FakeTask.ofService("shop_web")).hasSize(2);

@@ -49,7 +49,7 @@ class PipelineTest {
     void deploysWithinItsRoleAndLearnsOfConflicts() throws IOException {
         var volume =
                 new LocalVolume(
-                        "shop_bind-files-html",
+                        "shop_bind-data-html",
                         false,
                         VolumeIdentity.create(),
                         false,

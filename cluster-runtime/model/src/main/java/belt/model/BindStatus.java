@@ -5,7 +5,7 @@ import java.util.List;
 /// What a node knows about a volume that replaces a bind mount and has been filled.
 ///
 /// @param seedOnly whether the volume has received local files only once, so that a local copy may be arbitrarily stale
-/// @param unchanged whether it holds exactly what was shipped; false for a database, and if it is too large to check
+/// @param unchanged whether it holds exactly what was shipped; false for a database file, and if it is too large to check
 /// @param singleFile whether the mount's source is a file that is not empty
 /// @param users the projects that have mounted it, the most recent last
 public record BindStatus(

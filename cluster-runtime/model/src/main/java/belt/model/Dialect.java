@@ -43,6 +43,8 @@ public enum Dialect {
         PORTABLE_BUILD_DIGESTS(COMPOSE),
         /// Bind mounts other than system paths are shipped to the nodes.
         SHIPPED_BINDS(COMPOSE),
+        /// Bind mounts belong to the project directory: missing sources are created there, and their data outlasts a new project name.
+        DIRECTORY_OWNS_BINDS(COMPOSE),
         /// Secrets and configs may be empty, and unused ones are not created.
         LENIENT_FILES(COMPOSE),
         /// A network without a driver is treated as a bridge network.

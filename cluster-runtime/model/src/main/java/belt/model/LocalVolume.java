@@ -31,6 +31,11 @@ public record LocalVolume(
         return bind != null && bind.unchanged() && !bind.seedOnly();
     }
 
+    /// See {@link BindStatus#isReplaceable}.
+    public boolean isReplaceable() {
+        return bind != null && bind.isReplaceable() && !superseded;
+    }
+
     /// Whether it has data that no other copy is known to have replaced.
     public boolean hasCurrentData() {
         return !empty && !superseded;

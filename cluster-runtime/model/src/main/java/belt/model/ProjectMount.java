@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Files of a Compose project that a node puts into the source of a mount before the container starts.
 ///
@@ -11,15 +12,17 @@ import java.util.stream.Stream;
 /// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
 /// @param seedOnly whether a volume gets the files only once, rather than with each new version
 /// @param origin the project directory from which this version was first shipped; empty if unknown
-/// @param dataPaths paths in the volume that are declared as data, which updates leave alone once they are seeded
+/// @param dataPaths paths in the volume that are databases or declared as data, which updates leave alone once they are seeded
 /// @param filePaths paths in the volume that are declared as files, where a change in the project replaces a container's change
+/// @param shipment null for a read-only bind, and if an older version deployed the mount
 public record ProjectMount(
         String source,
         String image,
         boolean seedOnly,
         String origin,
         List<String> dataPaths,
-        List<String> filePaths) {
+        List<String> filePaths,
+        @Nullable Shipment shipment) {
     /// The name of the bound file or directory, both in the layer and in a volume.
     public static final String CONTENT = "content";
 
@@ -35,11 +38,24 @@ public record ProjectMount(
     }
 
     public ProjectMount(String source, String image, boolean seedOnly, String origin) {
-        this(source, image, seedOnly, origin, List.of(), List.of());
+        this(source, image, seedOnly, origin, List.of(), List.of(), null);
     }
 
     public ProjectMount(String source, String image, boolean seedOnly) {
         this(source, image, seedOnly, "");
+    }
+
+    public ProjectMount withImage(String other) {
+        return new ProjectMount(source, other, seedOnly, origin, dataPaths, filePaths, shipment);
+    }
+
+    public ProjectMount withShipment(@Nullable Shipment other) {
+        return new ProjectMount(source, image, seedOnly, origin, dataPaths, filePaths, other);
+    }
+
+    /// Whether version 0.3.0 would have filled a volume with this name only once.
+    public static boolean isDataVolume(String volume) {
+        return volume.contains(VOLUME_INFIX + "data-");
     }
 
     /// Whether a claim stands for a directory of its node rather than for a volume.

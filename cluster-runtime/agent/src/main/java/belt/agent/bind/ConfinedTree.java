@@ -1,7 +1,9 @@
 package belt.agent.bind;
 
 import belt.core.Sha256;
+import belt.model.DatabaseFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.DirectoryNotEmptyException;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -118,6 +121,44 @@ record ConfinedTree(Path root) {
                     }
                     return names;
                 });
+    }
+
+    /// The first bytes of a regular file; none if the path is anything else.
+    byte[] head(String path) throws IOException {
+        if (find(path).filter(PosixFileAttributes::isRegularFile).isEmpty()) {
+            return new byte[0];
+        }
+        return at(
+                path,
+                (parent, name) -> {
+                    try (InputStream in =
+                            Channels.newInputStream(
+                                    parent.newByteChannel(
+                                            name,
+                                            Set.of(
+                                                    StandardOpenOption.READ,
+                                                    LinkOption.NOFOLLOW_LINKS)))) {
+                        return in.readNBytes(DatabaseFiles.HEAD_BYTES);
+                    }
+                });
+    }
+
+    /// Whether a path and everything in it have exactly the content of the entries.
+    boolean matches(String path, NavigableMap<String, TreeEntry> entries) throws IOException {
+        TreeEntry own = entries.get(path);
+        if (own == null) {
+            return find(path).isEmpty();
+        }
+        var expected = new ArrayList<>(TreeEntry.below(path, entries).values());
+        expected.addFirst(own);
+        for (TreeEntry entry : expected) {
+            if (!list(entry.path()).stream()
+                            .allMatch(name -> entries.containsKey(entry.path() + "/" + name))
+                    || !content(entry.path()).equals(entry.content())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Whether a path exists and is anything but an empty directory.

@@ -60,17 +60,7 @@ public final class ProjectFiles {
                     createSource(mount);
                     mounts.add(mount);
                 } else if (mount.isNamedVolume()) {
-                    Path data =
-                            fill(
-                                    mount,
-                                    new ProjectMount(
-                                            files.source(),
-                                            files.image(),
-                                            true,
-                                            files.origin(),
-                                            files.dataPaths(),
-                                            files.filePaths()),
-                                    user);
+                    Path data = fill(mount, volume -> volume.seed(files, user));
                     mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
                 } else {
                     mounts.add(mount.withSource(unpack(files.image()).toString()));
@@ -88,7 +78,7 @@ public final class ProjectFiles {
             Optional<ProjectMount> files = find(spec, mount);
             if (files.isPresent() && mount.isNamedVolume()) {
                 try {
-                    Path data = fill(mount, files.get(), user);
+                    Path data = fill(mount, volume -> volume.provide(files.get(), user));
                     if (!supportsSubpaths()) {
                         // The engine resolves a bind only now, and the volume may have changed.
                         bindSource(mount, data);
@@ -115,8 +105,11 @@ public final class ProjectFiles {
                 .findFirst();
     }
 
-    private Path fill(Mount mount, ProjectMount files, FileUser user)
-            throws IOException, InterruptedException {
+    private interface Filling {
+        void apply(ProjectVolume volume) throws IOException, InterruptedException;
+    }
+
+    private Path fill(Mount mount, Filling filling) throws IOException, InterruptedException {
         Path data =
                 engine.volumes()
                         .create(
@@ -128,7 +121,7 @@ public final class ProjectFiles {
                 mount.source(),
                 () -> {
                     var volume = new ProjectVolume(data, layers, clock);
-                    volume.provide(files, user);
+                    filling.apply(volume);
                     volume.createIfMissing(subpath(mount));
                     return data;
                 });

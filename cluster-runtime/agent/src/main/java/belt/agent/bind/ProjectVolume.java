@@ -1,122 +1,107 @@
 package belt.agent.bind;
 
-import belt.core.AtomicFile;
-import belt.core.codec.MalformedException;
-import belt.core.codec.RecordCodec;
+import belt.model.FileConflict;
 import belt.model.ProjectMount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/// A volume that replaces a writable bind. Containers see only its entry `content`, which appears atomically when the volume is seeded. The record
-/// of shipped files is in the volume too, so that it follows moves and restores. Callers serialize its use.
+/// A volume that replaces a writable bind. Containers see only its entry `content`, which appears atomically when the volume is seeded.
+/// Callers serialize its use.
 ///
 /// @param data the volume's data directory
 record ProjectVolume(Path data, Layers layers, InstantSource clock) {
-    private static final RecordCodec<Shipped> CODEC = RecordCodec.of(Shipped.class);
-    private static final int MAX_SERVICES = 200;
-
-    /// Without a record, every existing file counts as written by a container.
-    private static final Shipped UNKNOWN =
-            new Shipped("", List.of(), List.of(), List.of(), "", false);
-
-    /// @param image the version that was applied last; empty during an update
-    /// @param pending the entries of an update that has not finished
-    /// @param services the version with which each service last started, the most recent last
-    /// @param origin the project directory from which the entries came
-    /// @param temporary whether a temporary user applied the version, and no service has been deployed with it since
-    public record Shipped(
-            String image,
-            List<TreeEntry> entries,
-            List<TreeEntry> pending,
-            List<Started> services,
-            String origin,
-            boolean temporary) {}
-
-    public record Started(String service, String image, long revision) {}
-
-    /// Seeds or updates the volume. A service that merely restarts does not undo the newer version of another service.
-    /// A temporary user always gets its own version, which lasts until a service is updated or restarted by an operator.
-    void provide(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
+    /// Fills the volume unless it has content.
+    void seed(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
         Path content = data.resolve(ProjectMount.CONTENT);
-        List<Started> started =
-                user.temporary()
-                        ? List.of()
-                        : List.of(new Started(user.service(), mount.version(), user.revision()));
         if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
             try (Staging staging = staging()) {
                 unpack(mount, staging);
                 staging.publish(content);
-                save(
-                        new Shipped(
-                                mount.version(),
-                                staging.entries(),
-                                List.of(),
-                                started,
-                                mount.origin(),
-                                user.temporary()));
+                first(mount, user, staging.entries()).write(data);
             }
-            return;
         }
-        if (mount.seedOnly()) {
-            return;
-        }
-        Shipped last = load();
-        Optional<Started> previous =
-                last.services().stream()
-                        .filter(each ->
-                                each.service().equals(user.service())
-                                        && each.image().equals(mount.version()))
-                        .findFirst();
-        boolean known = last.pending().isEmpty() && previous.isPresent();
-
-        boolean current = last.image().equals(mount.version());
-        if (known
-                && (previous.orElseThrow().revision() >= user.revision()
-                        || (!last.temporary() && !current))) {
-            return;
-        }
-        boolean temporary =
-                current ? last.temporary() && (known || user.temporary()) : user.temporary();
-        List<TreeEntry> entries = current ? last.entries() : update(mount, last);
-        Stream<Started> others =
-                last.services().stream()
-                        .skip(last.services().size() < MAX_SERVICES ? 0 : 1)
-                        .filter(each -> !each.service().equals(user.service()));
-        save(
-                new Shipped(
-                        mount.version(),
-                        entries,
-                        List.of(),
-                        Stream.concat(others, started.stream()).toList(),
-                        mount.origin(),
-                        temporary));
     }
 
-    private List<TreeEntry> update(ProjectMount mount, Shipped last)
+    /// Seeds the volume, or merges the mount's version into it unless a newer deployment has supplied another.
+    void provide(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
+        seed(mount, user);
+        Shipped stored = Shipped.read(data);
+        Shipped last = stored.withHistory(stored.historyOf(mount.source()).withUser(mount));
+        Shipped next;
+        if (mount.seedOnly() || last.outranks(mount, user)) {
+            next = last;
+        } else if (last.image().equals(Shipped.key(mount))) {
+            next = last.startedBy(user, mount, last.entries());
+        } else if (lacksBase(stored, mount, user)) {
+            next = baseline(mount, user);
+        } else {
+            next = update(mount, user, last);
+        }
+        if (!next.equals(stored)) {
+            next.write(data);
+        }
+    }
+
+    /// Adopted content, and a restored backup of data that was seeded only once, have no known relation to the local files.
+    private static boolean lacksBase(Shipped last, ProjectMount mount, FileUser user) {
+        return mount.filePaths().isEmpty()
+                && (last.equals(Shipped.NONE)
+                        || (last.historyOf(mount.source()).seedOnly()
+                                && last.findStart(user).isEmpty()));
+    }
+
+    /// Records a version without applying it, so that only later edits reach the volume.
+    private Shipped baseline(ProjectMount mount, FileUser user)
+            throws IOException, InterruptedException {
+        try (Staging staging = staging()) {
+            unpack(mount, staging);
+            var tree = new ConfinedTree(data);
+            var conflicts = new ArrayList<FileConflict>();
+            for (TreeEntry entry : staging.entries()) {
+                if (conflicts.size() < FileConflict.MAX_REPORTED
+                        && !tree.content(entry.path()).equals(entry.content())) {
+                    conflicts.add(new FileConflict(entry.path(), ""));
+                }
+            }
+            ConflictFile.write(data, conflicts);
+            return first(mount, user, staging.entries());
+        }
+    }
+
+    private static Shipped first(ProjectMount mount, FileUser user, List<TreeEntry> entries) {
+        return Shipped.NONE
+                .withHistory(
+                        ShipmentHistory.EMPTY
+                                .withUser(mount)
+                                .withVersion(mount, paths(entries), List.of()))
+                .startedBy(user, mount, entries);
+    }
+
+    private Shipped update(ProjectMount mount, FileUser user, Shipped last)
             throws IOException, InterruptedException {
         try (Staging staging = staging()) {
             unpack(mount, staging);
             staging.sync();
             NavigableMap<String, TreeEntry> before = applied(last);
-            save(
-                    new Shipped(
-                            "",
-                            List.copyOf(before.values()),
-                            staging.entries(),
-                            last.services(),
-                            last.origin(),
-                            last.temporary()));
+            ShipmentHistory history = last.historyOf(mount.source());
+            // A checkout that lacks the whole source has no image, and removes nothing.
+            Set<String> removable = mount.image().isEmpty() ? Set.of() : history.removableBy(mount);
+            List<String> paths = paths(staging.entries());
+            List<String> added = paths.stream().filter(path -> !before.containsKey(path)).toList();
+            var unsettled = new HashSet<>(removable);
+            unsettled.addAll(paths);
+            last.withHistory(history.withVersion(mount, unsettled, added))
+                    .updating(List.copyOf(before.values()), staging.entries())
+                    .write(data);
             TreeUpdate.Result result =
                     new TreeUpdate(
                                     new ConfinedTree(data),
@@ -126,11 +111,16 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                                             && mount.origin().equals(last.origin()),
                                     mount,
                                     seeded(mount, last))
-                            .apply(before);
+                            .apply(before, removable, !last.pending().isEmpty());
             ConflictFile.write(data, result.conflicts());
             staging.sync();
-            return result.entries();
+            return last.withHistory(history.withVersion(mount, paths, added))
+                    .startedBy(user, mount, result.entries());
         }
+    }
+
+    private static List<String> paths(List<TreeEntry> entries) {
+        return entries.stream().map(TreeEntry::path).toList();
     }
 
     /// The data paths that were shipped before or that containers have filled. The content of an interrupted seeding does not count.
@@ -138,7 +128,10 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
         var tree = new ConfinedTree(data);
         var seeded = new HashSet<String>();
         for (String path : mount.dataPaths()) {
-            if (last.entries().stream().anyMatch(each -> each.path().equals(path))
+            if (last.entries().stream()
+                            .anyMatch(each ->
+                                    !each.isDirectory()
+                                            && (each.path() + "/").startsWith(path + "/"))
                     || (last.pending().isEmpty() && tree.hasContent(path))) {
                 seeded.add(path);
             }
@@ -188,20 +181,5 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                 staging.unpack(layer);
             }
         }
-    }
-
-    private Shipped load() throws IOException {
-        if (!Files.isRegularFile(data.resolve("shipped"), LinkOption.NOFOLLOW_LINKS)) {
-            return UNKNOWN;
-        }
-        try {
-            return CODEC.decode(Files.readAllBytes(data.resolve("shipped")));
-        } catch (NoSuchFileException | MalformedException _) {
-            return UNKNOWN;
-        }
-    }
-
-    private void save(Shipped shipped) throws IOException {
-        AtomicFile.of(data.resolve("shipped")).write(CODEC.encode(shipped));
     }
 }

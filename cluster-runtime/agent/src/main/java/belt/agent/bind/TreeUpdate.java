@@ -1,11 +1,8 @@
 package belt.agent.bind;
 
-import belt.model.DatabaseFiles;
 import belt.model.FileConflict;
 import belt.model.ProjectMount;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -19,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +36,6 @@ record TreeUpdate(
     private static final String REPLACED = "replaced";
     private static final String REMOVED = "removed";
 
-    /// A file may be missing only because this checkout never had it, like uploads that Git ignores.
     private static final Duration KEEP_REMOVED = Duration.ofDays(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(TreeUpdate.class);
@@ -52,55 +49,110 @@ record TreeUpdate(
     /// @param entries the base of the next update; a path that was skipped retains its earlier entry, so that its change stays outstanding
     record Result(List<TreeEntry> entries, List<FileConflict> conflicts) {}
 
-    Result apply(NavigableMap<String, TreeEntry> before) throws IOException {
+    /// @param before what the volume has received so far
+    /// @param removable the paths whose absence from the new version is deliberate
+    /// @param resuming whether the previous update was interrupted
+    Result apply(NavigableMap<String, TreeEntry> before, Set<String> removable, boolean resuming)
+            throws IOException {
         expireRemoved();
-        Map<String, TreeEntry> after = byPath(staging.entries());
-        after.keySet().removeIf(this::isData);
-        before.values().stream()
-                .filter(old -> isData(old.path()))
-                .forEach(old -> after.put(old.path(), old));
-        for (TreeEntry old : before.descendingMap().values()) {
-            if (!after.containsKey(old.path())
-                    && !DatabaseFiles.isDatabase(old.path())
-                    && !isInDatabase(old.path())
-                    && tree.content(old.path()).equals(old.content())) {
-                if (old.isDirectory()) {
-                    tree.delete(old.path());
-                } else {
-                    setAside(old.path(), REMOVED);
-                }
-            }
+        NavigableMap<String, TreeEntry> base = new TreeMap<>(before);
+        NavigableMap<String, TreeEntry> wanted = byPath(staging.entries());
+        var removed = new TreeSet<>(removable);
+        removed.removeIf(
+                path -> wanted.containsKey(path) || !base.containsKey(path) || isData(path));
+        wanted.keySet().removeIf(this::isData);
+        List<FileConflict> conflicts = separateDatabases(base, wanted, removed, resuming);
+        for (String path : removed.descendingSet()) {
+            remove(base, path);
         }
         var changed = new HashSet<String>();
-        for (TreeEntry entry : after.values()) {
-            TreeEntry old = before.get(entry.path());
-            if (!entry.equals(old) && !isDatabase(entry, old) && !isInDatabase(entry.path())) {
-                changed.add(entry.path());
-                changed.addAll(ConfinedTree.parents(entry.path()));
+        for (TreeEntry entry : wanted.values()) {
+            if (!entry.equals(base.get(entry.path()))) {
+                changed.addAll(ConfinedTree.parents(entry.path() + "/"));
             }
         }
-        var entries = new ArrayList<TreeEntry>();
-        var conflicts = new ArrayList<FileConflict>();
         var kept = new HashSet<String>();
-        for (TreeEntry entry : after.values()) {
+        for (TreeEntry entry : wanted.values()) {
             String path = entry.path();
-            TreeEntry old = before.get(path);
-            if (ConfinedTree.parents(path).stream().anyMatch(kept::contains)) {
-                kept.add(path);
-            } else if (changed.contains(path)) {
-                Optional<FileConflict> conflict = put(entry, old);
+            if (changed.contains(path)
+                    && ConfinedTree.parents(path).stream().noneMatch(kept::contains)) {
+                Optional<FileConflict> conflict = put(entry, base.get(path));
                 conflict.ifPresent(conflicts::add);
                 if (conflict.filter(FileConflict::kept).isPresent()) {
                     kept.add(path);
+                } else {
+                    base.put(path, entry);
                 }
             }
-            if (!kept.contains(path)) {
-                entries.add(entry);
-            } else if (old != null) {
-                entries.add(old);
+        }
+        return new Result(List.copyOf(base.values()), conflicts);
+    }
+
+    /// Adjusts the arguments so that each database is either replaced as a whole or not touched.
+    ///
+    /// @return the databases whose local changes are not applied
+    private List<FileConflict> separateDatabases(
+            NavigableMap<String, TreeEntry> base,
+            NavigableMap<String, TreeEntry> wanted,
+            Set<String> removed,
+            boolean resuming)
+            throws IOException {
+        var databases = new Databases(tree, staging, Map.copyOf(wanted));
+        var affected = new TreeSet<String>();
+        var edited = new HashSet<String>();
+        for (String path : removed) {
+            databases.find(path).ifPresent(affected::add);
+        }
+        for (TreeEntry entry : wanted.values()) {
+            TreeEntry old = base.get(entry.path());
+            if (!entry.equals(old)) {
+                Optional<String> database = databases.find(entry.path());
+                database.ifPresent(affected::add);
+                if (!entry.isDirectory()
+                        && (old == null || !old.content().equals(entry.content()))) {
+                    database.ifPresent(edited::add);
+                }
             }
         }
-        return new Result(entries, conflicts);
+        var conflicts = new ArrayList<FileConflict>();
+        for (String database : affected) {
+            var paths = new HashSet<>(Databases.parts(database));
+            paths.addAll(TreeEntry.below(database, base).keySet());
+            paths.addAll(TreeEntry.below(database, wanted).keySet());
+            if (edited.contains(database) && databases.isAbsent(database)) {
+                paths.forEach(base::remove);
+            } else if ((edited.contains(database) || removed.contains(database))
+                    && databases.isUnused(database, base, resuming)) {
+                paths.stream().filter(path -> !wanted.containsKey(path)).forEach(removed::add);
+            } else {
+                paths.forEach(wanted::remove);
+                paths.forEach(removed::remove);
+                if (edited.contains(database)) {
+                    conflicts.add(keep(database));
+                }
+            }
+        }
+        return conflicts;
+    }
+
+    private void remove(Map<String, TreeEntry> base, String path) throws IOException {
+        TreeEntry old = base.remove(path);
+        if (old == null || !tree.content(path).equals(old.content())) {
+            return;
+        }
+        if (!old.isDirectory()) {
+            setAside(path, REMOVED);
+        } else if (tree.hasContent(path)) {
+            base.put(path, old);
+        } else {
+            tree.delete(path);
+        }
+    }
+
+    private FileConflict keep(String path) {
+        LOG.warn(
+                "{} is not updated, because a container has changed it", tree.root().resolve(path));
+        return new FileConflict(path, "");
     }
 
     private boolean isData(String path) {
@@ -124,7 +176,7 @@ record TreeUpdate(
             if (old == null && isPlaceholder(path)) {
                 tree.copyOwner(staged, path);
                 tree.copyPermissions(staged, path);
-            } else if (old != null && old.mode() != entry.mode()) {
+            } else if (sameOrigin && old != null && old.mode() != entry.mode()) {
                 tree.copyPermissions(staged, path);
             }
             return Optional.empty();
@@ -145,10 +197,7 @@ record TreeUpdate(
         boolean written =
                 (!untouched || current.equals(TreeEntry.DIRECTORY)) && tree.hasContent(path);
         if (written && !mayReplace(path)) {
-            LOG.warn(
-                    "{} is not updated, because a container has changed it",
-                    tree.root().resolve(path));
-            return Optional.of(new FileConflict(path, ""));
+            return Optional.of(keep(path));
         }
         String copy = "";
         PosixFileAttributes present = tree.find(path).orElse(null);
@@ -198,32 +247,5 @@ record TreeUpdate(
                 tree.deleteRecursively(REMOVED + "/" + time);
             }
         }
-    }
-
-    /// Whether an entry belongs to a single-file database in the volume. DNS zones have the same suffix, but are text.
-    private boolean isDatabase(TreeEntry entry, @Nullable TreeEntry old) throws IOException {
-        if (entry.isDirectory()
-                || !DatabaseFiles.isDatabase(entry.path())
-                || tree.find(DatabaseFiles.mainFile(entry.path())).isEmpty()) {
-            return false;
-        }
-        if (old == null || entry.isLink() || !tree.content(entry.path()).equals(old.content())) {
-            return true;
-        }
-        try (InputStream in = Files.newInputStream(staging.file(entry.path()))) {
-            String head = new String(in.readNBytes(4096), StandardCharsets.ISO_8859_1);
-            return head.isEmpty() || head.indexOf(0) >= 0;
-        }
-    }
-
-    private boolean isInDatabase(String path) throws IOException {
-        for (String parent : ConfinedTree.parents(path)) {
-            for (String marker : DatabaseFiles.MARKERS) {
-                if (tree.find(parent + "/" + marker).isPresent()) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 }

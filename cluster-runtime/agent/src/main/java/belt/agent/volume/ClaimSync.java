@@ -8,6 +8,7 @@ import belt.api.SessionMessage;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.TaskVolume;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -34,6 +36,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimSync.class);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofSeconds(30);
+    private static final Duration WRITE_POLL = Duration.ofSeconds(1);
 
     private enum Session {
         CLOSED,
@@ -50,6 +53,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong runs = new AtomicLong();
+    private final AtomicBoolean watching = new AtomicBoolean();
     private volatile Session session = Session.CLOSED;
     private volatile boolean closed;
     private volatile @Nullable Request open;
@@ -164,6 +168,10 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                 outcome = null;
                 latest = reconciler.reconcile();
                 outcome = latest;
+                if (latest.held().volumes().stream().anyMatch(LocalVolume::isReplaceable)
+                        && !watching.getAndSet(true)) {
+                    watchWrites(volumes);
+                }
             }
             reconciler.reopenUnclaimed(latest, opening);
             return latest;
@@ -205,6 +213,18 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                                                 && !lock.isLocked()
                                                 && !isSettled(volumes));
                         schedulePoll(volumes);
+                    }
+                });
+    }
+
+    /// The leader abandons a replaceable volume when its node fails, so it must learn of the first write promptly.
+    private void watchWrites(LocalVolumes volumes) {
+        timer.after(
+                WRITE_POLL,
+                () -> {
+                    if (!closed) {
+                        inBackground(volumes, volumes::hasNewWrites);
+                        watchWrites(volumes);
                     }
                 });
     }

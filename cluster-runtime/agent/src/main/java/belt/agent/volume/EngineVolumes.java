@@ -49,6 +49,11 @@ public final class EngineVolumes implements LocalVolumes {
     }
 
     @Override
+    public boolean hasNewWrites() {
+        return listing.hasNewWrites();
+    }
+
+    @Override
     public VolumeWriters writers() throws InterruptedException {
         return writers.list();
     }

@@ -12,6 +12,11 @@ public interface LocalVolumes {
     /// Leaves out anonymous volumes and those whose data is elsewhere: plugins, network file systems, tmpfs.
     NodeVolumes list() throws InterruptedException;
 
+    /// Whether a container has written to a volume that was last listed as replaceable. It does not query the engine.
+    default boolean hasNewWrites() {
+        return false;
+    }
+
     /// The containers that write to data on this node now.
     default VolumeWriters writers() throws InterruptedException {
         return VolumeWriters.NONE;

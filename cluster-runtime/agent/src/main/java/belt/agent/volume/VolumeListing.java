@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.agent.bind.BindStatuses;
 import belt.agent.bind.ConflictFile;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.AtomicFile;
@@ -35,10 +36,15 @@ final class VolumeListing {
     private @Nullable BindHistory binds;
     private final VolumeCatalog catalog;
     private final VolumeStorage storage;
+    private final BindStatuses statuses = new BindStatuses();
 
     VolumeListing(VolumeCatalog catalog, VolumeStorage storage) {
         this.catalog = catalog;
         this.storage = storage;
+    }
+
+    boolean hasNewWrites() {
+        return statuses.hasNewWrites();
     }
 
     NodeVolumes list() throws InterruptedException {
@@ -79,7 +85,8 @@ final class VolumeListing {
                                         volume.name().contains(ProjectMount.VOLUME_INFIX)
                                                 ? ConflictFile.read(volume.mountpoint())
                                                 : List.of(),
-                                        null));
+                                        statuses.find(volume.name(), volume.mountpoint())
+                                                .orElse(null)));
                     }
                     return new NodeVolumes(
                             volumes,

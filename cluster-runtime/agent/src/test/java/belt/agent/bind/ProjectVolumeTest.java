@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.core.RandomId;
+import belt.core.codec.RecordCodec;
 import belt.model.FileConflict;
 import belt.model.Mount;
 import belt.model.ProjectMount;
+import belt.model.Shipment;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProjectVolumeTest {
+    private static final String SQLITE = "SQLite format 3\0";
+
     @TempDir private Path folder;
     private Path data;
     private Path content;
@@ -85,7 +90,10 @@ class ProjectVolumeTest {
                 false);
         assertThat(content.resolve("page")).hasContent("2");
         assertThat(content.resolve("both")).hasContent("written");
-        assertThat(ConflictFile.read(data)).containsExactly(new FileConflict("content/both", ""));
+        assertThat(ConflictFile.read(data))
+                .containsExactly(
+                        new FileConflict("content/app.db", ""),
+                        new FileConflict("content/both", ""));
         assertThat(content.resolve("old/gone")).doesNotExist();
         assertThat(content.resolve("app.db-wal")).doesNotExist();
         assertThat(List.of("state", "app.db", "old/edited", "upload"))
@@ -164,7 +172,7 @@ class ProjectVolumeTest {
     }
 
     @Test
-    void keepsFilesThatACheckoutLacksForAMonth() throws Exception {
+    void keepsDeletedFilesForAMonth() throws Exception {
         start("web", layers.add("", "/uploads", "/uploads/photo=1"), false);
         start("web", layers.add("", "/a=1"), false);
         start("web", layers.add("", "/a=2"), false);
@@ -181,17 +189,105 @@ class ProjectVolumeTest {
     }
 
     @Test
-    void shipsNewDatabasesAndZoneFiles() throws Exception {
-        start("web", layers.add("", "/zone.db=1", "/open.db=a\0"), false);
+    void aDatabaseFileIsReplacedWithItsLogOrNotAtAll() throws Exception {
+        startAsFiles(
+                layers.add(
+                        "", "/live=" + SQLITE, "/lookup=" + SQLITE, "/lookup-wal=1", "/zone.db=1"));
+        Files.writeString(content.resolve("live-wal"), "commits");
+        startAsFiles(layers.add("", "/live=" + SQLITE + 2, "/lookup=" + SQLITE + 2, "/zone.db=2"));
+
+        assertThat(content.resolve("live")).hasContent(SQLITE);
+        assertThat(content.resolve("lookup")).hasContent(SQLITE + 2);
+        assertThat(content.resolve("lookup-wal")).doesNotExist();
+        assertThat(content.resolve("zone.db")).hasContent("2");
+        assertThat(ConflictFile.read(data)).containsExactly(new FileConflict("content/live", ""));
+    }
+
+    @Test
+    void nothingIsMixedIntoADatabaseDirectory() throws Exception {
+        start("web", layers.add("", "/CURRENT=1", "/live"), false);
+        Files.writeString(content.resolve("live/PG_VERSION"), "17");
         start(
                 "web",
-                layers.add("", "/zone.db=2", "/open.db=b\0", "/new.db=c\0", "/new.db-wal=d"),
+                layers.add(
+                        "",
+                        "/CURRENT=2",
+                        "/live",
+                        "/live/table=1",
+                        "/new",
+                        "/new/PG_VERSION=17",
+                        "/new/table=1"),
                 false);
 
-        assertThat(content.resolve("zone.db")).hasContent("2");
-        assertThat(content.resolve("open.db")).hasContent("a\0");
-        assertThat(content.resolve("new.db")).exists();
-        assertThat(content.resolve("new.db-wal")).exists();
+        assertThat(content.resolve("live/table")).doesNotExist();
+        assertThat(content.resolve("new/table")).exists();
+        assertThat(content.resolve("CURRENT")).hasContent("2");
+    }
+
+    private static ProjectMount from(String checkout, String image) {
+        return new ProjectMount("shop_bind-data-app", image, false, "/" + checkout)
+                .withShipment(new Shipment(RandomId.next(), "shop", checkout));
+    }
+
+    private void deploy(String service, long revision, ProjectMount mount) throws Exception {
+        new ProjectVolume(data, layers, Clock.systemUTC())
+                .provide(mount, new FileUser(service, revision, false));
+    }
+
+    @Test
+    void onlyTheCheckoutThatShippedAFileOrARollbackRemovesIt() throws Exception {
+        String code = layers.add("", "/code=1");
+        deploy("web", 1, from("ci", code));
+        deploy("web", 2, from("laptop", layers.add("", "/code=1", "/photo=1")));
+        ProjectMount release = from("ci", code);
+        deploy("web", 3, release);
+        assertThat(content.resolve("photo")).exists();
+
+        deploy("web", 4, from("other", layers.add("", "/code=2", "/faulty=1")));
+        deploy("web", 5, release);
+        assertThat(content.toFile().list()).containsExactlyInAnyOrder("code", "photo");
+
+        deploy("web", 6, from("laptop", code));
+        assertThat(content.resolve("photo")).doesNotExist();
+    }
+
+    @Test
+    void neitherAnOldReplicaNorAnOldScheduledJobRevertsTheFiles() throws Exception {
+        ProjectMount first = from("laptop", layers.add("=1"));
+        deploy("web", 1, first);
+        deploy("web", 2, from("laptop", layers.add("=2")));
+        deploy("web", 1, first);
+        deploy("nightly", 0, first);
+
+        assertThat(content).hasContent("2");
+    }
+
+    public record OlderRecord(String image, List<TreeEntry> entries) {}
+
+    @Test
+    void aStaleCopyDoesNotLeakIntoRestoredDataOfAnOlderVersion() throws Exception {
+        Files.writeString(Files.createDirectory(content).resolve("orders"), "current");
+        Files.write(
+                data.resolve("shipped"),
+                RecordCodec.of(OlderRecord.class).encode(new OlderRecord("seed", List.of())));
+        deploy("web", 1, from("laptop", layers.add("", "/orders=old", "/stale=1")));
+        deploy("web", 2, from("laptop", layers.add("", "/new=1", "/orders=old", "/stale=1")));
+
+        assertThat(content.toFile().list()).containsExactlyInAnyOrder("new", "orders");
+        assertThat(content.resolve("orders")).hasContent("current");
+    }
+
+    @Test
+    void aFileIsReplaceableUntilAContainerWritesToIt() throws Exception {
+        ProjectMount mount = from("laptop", layers.add("=1"));
+        deploy("web", 1, mount);
+        var statuses = new BindStatuses();
+        assertThat(statuses.find(mount.source(), data).orElseThrow().isReplaceable()).isTrue();
+        assertThat(statuses.hasNewWrites()).isFalse();
+
+        Files.writeString(content, "2");
+        assertThat(statuses.hasNewWrites()).isTrue();
+        assertThat(statuses.find(mount.source(), data).orElseThrow().unchanged()).isFalse();
     }
 
     @Test
@@ -282,7 +378,13 @@ class ProjectVolumeTest {
         new ProjectVolume(data, layers, InstantSource.fixed(Instant.EPOCH))
                 .provide(
                         new ProjectMount(
-                                "v", image, false, "", List.of(dataPaths), List.of("content")),
+                                "v",
+                                image,
+                                false,
+                                "",
+                                List.of(dataPaths),
+                                List.of("content"),
+                                null),
                         new FileUser("web", 1, false));
     }
 

@@ -6,6 +6,7 @@ import belt.model.Healthcheck;
 import belt.model.Mount;
 import belt.model.Privileges;
 import belt.model.ProjectMount;
+import belt.model.Shipment;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import java.time.Duration;
@@ -249,7 +250,13 @@ final class ContainerSpecJson {
                 files.flag("SeedOnly"),
                 files.text("Origin"),
                 files.texts("DataPaths"),
-                files.texts("FilePaths"));
+                files.texts("FilePaths"),
+                files.has("Shipment") ? shipment(files.object("Shipment")) : null);
+    }
+
+    private static Shipment shipment(Fields shipment) {
+        return new Shipment(
+                shipment.text("ID"), shipment.text("Project"), shipment.text("Checkout"));
     }
 
     private static void projectMount(JsonWriter out, ProjectMount files) {
@@ -260,6 +267,16 @@ final class ContainerSpecJson {
             o.textIfAny("Origin", files.origin());
             o.textsIfAny("DataPaths", files.dataPaths());
             o.textsIfAny("FilePaths", files.filePaths());
+            Shipment shipment = files.shipment();
+            if (shipment != null) {
+                o.object(
+                        "Shipment",
+                        members -> {
+                            members.text("ID", shipment.id());
+                            members.text("Project", shipment.project());
+                            members.text("Checkout", shipment.checkout());
+                        });
+            }
         });
     }
 

@@ -6,9 +6,11 @@ import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -78,7 +80,14 @@ public final class SpecCodec<T> {
     /// The text that binds a saved plan to a service. It omits the dialect, which plans saved by 0.3.0 lack; the task options
     /// of the two dialects always differ.
     public static String planInput(ServiceSpec spec) {
-        var members = new LinkedHashMap<>(SERVICE.encode(spec));
+        // A shipment differs each time that a plan is made.
+        List<ProjectMount> mounts =
+                spec.container().projectMounts().stream()
+                        .map(each -> each.withShipment(null))
+                        .toList();
+        var members =
+                new LinkedHashMap<>(
+                        SERVICE.encode(spec.changeContainer(c -> c.projectMounts(mounts))));
         members.remove("Dialect");
         return Json.compact(members);
     }

@@ -3,6 +3,7 @@ package belt.operations.applications.bind;
 import belt.core.BeltException;
 import belt.model.Mount;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A bind mount in a compose file.
@@ -12,13 +13,27 @@ import org.jspecify.annotations.Nullable;
 /// @param project the project directory
 /// @param local whether the source is on the operator's machine rather than on the nodes
 /// @param declared the kind that the file states; null if none
+/// @param excluded absolute paths inside the source that are not shipped
+/// @param secrets the source files of the project's secrets
 public record Bind(
         String service,
         String place,
         Mount mount,
         Path project,
         boolean local,
-        @Nullable BindKind declared) {
+        @Nullable BindKind declared,
+        List<Path> excluded,
+        List<Path> secrets) {
+    public Bind(
+            String service,
+            String place,
+            Mount mount,
+            Path project,
+            boolean local,
+            @Nullable BindKind declared) {
+        this(service, place, mount, project, local, declared, List.of(), List.of());
+    }
+
     /// The name of the claim that keeps a stack's services on the node that has this absolute path.
     public static String claimOfNodePath(String stack, String path) {
         return new BindVolume(

@@ -5,7 +5,6 @@ import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.client.TaskSamples;
 import belt.core.BeltException;
-import belt.core.StackLabel;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
@@ -78,10 +77,7 @@ public final class BindConflicts {
         var sources = new HashMap<String, Path>();
         spec.container().projectMounts().stream()
                 .filter(mount -> !mount.seedOnly())
-                .flatMap(mount ->
-                        BindVolume.find(
-                                spec.labels().getOrDefault(StackLabel.NAME, ""), mount.source())
-                                .stream())
+                .flatMap(mount -> BindVolume.find(mount.source()).stream())
                 .forEach(volume -> sources.put(volume.name(), volume.path()));
         return sources;
     }
@@ -106,7 +102,7 @@ public final class BindConflicts {
         }
         if (volume.conflicts().stream().anyMatch(FileConflict::kept)) {
             lines.add(
-                    "mount such a path with x-belt: {bind: data} to keep the container's version, or with {bind: files} to replace it");
+                    "mount such a path with x-belt: {bind: data} to keep the container's version, or with {bind: files} to replace it unless it is a database");
         }
         return lines;
     }

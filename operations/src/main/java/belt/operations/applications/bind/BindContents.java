@@ -1,19 +1,23 @@
 package belt.operations.applications.bind;
 
 import belt.core.ShellWords;
+import belt.model.BindStatus;
+import belt.model.DatabaseFiles;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
+import belt.model.Shipment;
+import belt.operations.applications.bind.SourceTree.Treatment;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,27 +25,25 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides what a deployment ships for each source, and reads each source at most once.
 final class BindContents {
-    private static final String OTHER_PROJECT =
-            "If that is a different project, give this one its own name";
-
-    private final String stack;
-    private final Map<String, ServiceSpec> services;
+    private final Shipment shipment;
+    private final SourceReader reader;
     private final List<Bind> binds;
     private final VolumeLayout layout;
     private final BindState state;
     private final Consumer<String> notices;
     private final Map<Path, ProjectMount> mounts = new HashMap<>();
     private final List<BindPlan.Source> sources = new ArrayList<>();
+    private final Set<Path> missing = new TreeSet<>();
 
     BindContents(
-            String stack,
+            Shipment shipment,
             Map<String, ServiceSpec> services,
             List<Bind> binds,
             VolumeLayout layout,
             BindState state,
             Consumer<String> notices) {
-        this.stack = stack;
-        this.services = services;
+        this.shipment = shipment;
+        this.reader = new SourceReader(shipment.project(), services, binds, layout, notices);
         this.binds = binds;
         this.layout = layout;
         this.state = state;
@@ -52,104 +54,209 @@ final class BindContents {
         return List.copyOf(sources);
     }
 
-    /// Compose would create a directory in place of a missing file, which no application expects.
-    void requireSource(Bind bind) {
-        boolean inCluster =
-                layout.findEnclosing(bind.source())
-                        .map(layout::at)
-                        .filter(volume ->
-                                volume.kind() == BindKind.DATA
-                                        && state.volumes().contains(volume.name()))
-                        .isPresent();
-        boolean required =
-                bind.declared() == null
-                        ? BindHeuristics.namesFile(bind) && !inCluster
-                        : bind.declared() == BindKind.FILES;
-        if (required && Files.notExists(bind.source())) {
-            throw bind.invalid(BindProblem.MISSING, bind.source(), "does not exist")
-                    .withDetail(
-                            "if it is a data directory, create it or set x-belt: {bind: data} on the mount");
-        }
+    /// The missing sources that can be created without changing the version of an enclosing source.
+    List<Path> missingDirectories() {
+        return missing.stream()
+                .filter(path ->
+                        mounts.keySet().stream()
+                                .filter(outer -> path.startsWith(outer) && !path.equals(outer))
+                                .allMatch(outer ->
+                                        layout.below(outer).contains(path)
+                                                && Files.exists(path.resolveSibling("."))))
+                .toList();
+    }
+
+    Stream<Path> hiddenIn(Bind bind) {
+        return reader.hiddenIn(bind);
     }
 
     ProjectMount readOnly(Bind bind) {
-        return mounts.computeIfAbsent(
-                bind.source(),
-                root -> {
-                    String path = bind.relative(root);
-                    BindImage image = read(bind, root, false);
-                    ProjectMount mount =
-                            findUnchanged(path, image)
-                                    .orElse(
-                                            new ProjectMount(
-                                                    path,
-                                                    image.reference(),
-                                                    false,
-                                                    bind.project().toString()));
-                    if (Files.notExists(root) && layout.below(root).isEmpty()) {
-                        ServiceSpec live = state.services().get(bind.service());
-                        if (live != null
-                                && live.container().projectMounts().stream()
-                                        .anyMatch(each ->
-                                                each.source().equals(path)
-                                                        && !image.matches(each))) {
-                            throw bind.invalid(
-                                    BindProblem.MISSING,
-                                    root,
-                                    "does not exist, but the running service has files from it");
-                        }
-                        notices.accept(path + " does not exist, so an empty directory is mounted");
-                    }
-                    sources.add(
-                            new BindPlan.Source(
-                                    path,
-                                    "files, shipped read-only to the nodes",
-                                    upload(image, mount.image())));
-                    return mount;
-                });
+        return mounts.computeIfAbsent(bind.source(), root -> readOnly(bind, root));
     }
 
-    ProjectMount volume(Bind user, Path path) {
-        return mounts.computeIfAbsent(
-                path,
-                root -> {
-                    List<Bind> same =
-                            binds.stream().filter(each -> each.source().equals(root)).toList();
-                    Bind bind = same.isEmpty() ? user : same.getFirst();
-                    BindVolume volume = layout.at(root);
-                    if (bind.declared() == null
-                            && volume.kind() == BindKind.FILES
-                            && binds.stream()
-                                    .filter(each -> each.overlaps(root))
-                                    .allMatch(each -> each.mount().readOnly())) {
-                        notices.accept(
-                                "%s is now read-only, but stays in its volume, to which containers may have written. To discard that, remove its services and run: belt volume rm %s"
-                                        .formatted(bind.relative(root), volume.name()));
-                    }
-                    return VolumeLayout.findDeclared(same).orElse(volume.kind()) == BindKind.DATA
-                            ? data(bind, root, volume.name())
-                            : files(bind, root, volume.name());
-                });
-    }
-
-    private ProjectMount files(Bind bind, Path root, String volume) {
+    private ProjectMount readOnly(Bind bind, Path root) {
         String path = bind.relative(root);
-        if (Files.notExists(root)
-                || (bind.declared() == null
-                        && Files.isDirectory(root)
-                        && BindHeuristics.isEmpty(root))) {
+        BindImage image = reader.read(bind, root, false);
+        ProjectMount mount =
+                findUnchanged(path, image)
+                        .orElse(
+                                new ProjectMount(
+                                        path, image.reference(), false, bind.project().toString()));
+        Optional<ProjectMount> kept =
+                binds.stream()
+                        .flatMap(each -> state.findDeployed(each.service(), path).stream())
+                        .filter(each ->
+                                lacks(bind, root, each)
+                                        && !image.matches(each)
+                                        && state.hasImage().test(each.image()))
+                        .findFirst();
+        if (kept.isPresent()) {
             notices.accept(
-                    path
-                            + " is missing or empty in this checkout, so volume "
-                            + volume
-                            + " keeps its files");
-            return state.findDeployed(volume).orElse(new ProjectMount(volume, "", true));
+                    path + " is missing or empty in this checkout, so the deployed files stay");
+            return kept.get();
         }
-        BindImage image = read(bind, root, false);
-        Optional<ProjectMount> unchanged = findUnchanged(volume, image);
+        if (isMissing(root)) {
+            missing.add(root);
+            notices.accept(path + " does not exist, so an empty directory is mounted");
+        }
+        sources.add(
+                new BindPlan.Source(
+                        path,
+                        "files, shipped read-only to the nodes",
+                        upload(image, mount.image())));
+        return mount;
+    }
+
+    /// A service that already has the version keeps its mount, so that it is not updated.
+    ProjectMount volume(Bind user, Path root) {
+        ProjectMount wanted = mounts.computeIfAbsent(root, _ -> planVolume(user, root));
+        return state.findDeployed(user.service(), wanted.source())
+                .filter(own ->
+                        own.seedOnly() == wanted.seedOnly()
+                                && (own.version().equals(wanted.version())
+                                        || (wanted.image().isEmpty()
+                                                && !own.seedOnly()
+                                                && state.hasImage().test(own.image()))))
+                .orElse(wanted);
+    }
+
+    private ProjectMount planVolume(Bind user, Path root) {
+        List<Bind> same = binds.stream().filter(each -> each.source().equals(root)).toList();
+        Bind bind =
+                same.stream()
+                        .min(Comparator.comparing(each -> each.mount().readOnly()))
+                        .orElse(user);
+        String volume = layout.at(root).name();
+        if (bind.declared() == null
+                && state.findStatus(volume).filter(BindStatus::unchanged).isPresent()
+                && binds.stream()
+                        .filter(each -> each.overlaps(root))
+                        .allMatch(each -> each.mount().readOnly())) {
+            notices.accept(
+                    "%s is now read-only, but stays in its volume. To let it run on any node, remove its services and run: belt volume rm %s"
+                            .formatted(bind.relative(root), volume));
+        }
+        if (!exists(volume)) {
+            checkJournal(bind, root);
+        }
+        boolean once =
+                VolumeLayout.findDeclared(same)
+                        .map(kind -> kind == BindKind.DATA)
+                        .orElseGet(() ->
+                                exists(volume)
+                                        ? wasSeededOnce(volume)
+                                        : LocalFiles.isDatabase(root));
+        ProjectMount mount = once ? seed(bind, root, volume) : merge(bind, root, volume);
+        warnAboutOtherOrigin(bind, root, volume);
+        return mount;
+    }
+
+    private boolean exists(String volume) {
+        return state.populated().contains(volume) || state.findDeployed(volume).isPresent();
+    }
+
+    /// The local copy of such a volume was ignored for an unknown time, so its differences are not edits.
+    private boolean wasSeededOnce(String volume) {
+        return ProjectMount.isDataVolume(volume)
+                && state.deployed(volume).allMatch(ProjectMount::seedOnly)
+                && state.findStatus(volume).map(BindStatus::seedOnly).orElse(true);
+    }
+
+    private boolean isMissing(Path root) {
+        return Files.notExists(root, LinkOption.NOFOLLOW_LINKS) && layout.below(root).isEmpty();
+    }
+
+    /// An empty directory is a change only in the checkout that shipped files from it.
+    private boolean lacks(Bind bind, Path root, ProjectMount deployed) {
+        boolean sameCheckout =
+                deployed.shipment() == null
+                        ? deployed.origin().equals(bind.project().toString())
+                        : deployed.shipment().checkout().equals(shipment.checkout());
+        return isMissing(root)
+                || (!sameCheckout && LocalFiles.isEmptyDirectory(root))
+                || (deployed.image().isEmpty() && LocalFiles.isPlaceholder(root));
+    }
+
+    /// A file that is mounted alone is shipped without its journal, and containers keep their journal outside the volume.
+    private void checkJournal(Bind bind, Path root) {
+        Path log = Path.of(root + "-wal");
+        if (!DatabaseFiles.usesWal(LocalFiles.head(root))
+                || binds.stream().anyMatch(each -> each.source().equals(log))) {
+            return;
+        }
+        if (LocalFiles.head(log).length > 0) {
+            throw bind.invalid(
+                            BindProblem.OPEN_DATABASE,
+                            root,
+                            "has commits in " + bind.relative(log) + ", which is not mounted")
+                    .withDetail(
+                            "to move them into the file, run: "
+                                    + ShellWords.join(
+                                            List.of(
+                                                    "sqlite3",
+                                                    root.toString(),
+                                                    "PRAGMA wal_checkpoint(TRUNCATE)")));
+        }
+        notices.accept(
+                bind.relative(root)
+                        + " is a SQLite database whose write-ahead log stays in the container, as with Docker Compose. Mount its directory, so that the log outlasts the container");
+    }
+
+    private ProjectMount merge(Bind bind, Path root, String volume) {
+        String path = bind.relative(root);
+        Optional<ProjectMount> deployed = state.findDeployed(volume);
+        String description = "data in volume " + volume;
+        if (isMissing(root)
+                || (deployed.isPresent()
+                        && state.deployed(volume).allMatch(each -> lacks(bind, root, each)))) {
+            // Recreating a directory that had files would make the next deployment remove them.
+            if (isMissing(root)
+                    && deployed.map(each -> each.image().isEmpty()).orElse(!exists(volume))) {
+                missing.add(root);
+            }
+            sources.add(
+                    new BindPlan.Source(
+                            path, description + (exists(volume) ? "" : ", starts empty"), null));
+            return withoutFiles(bind, volume);
+        }
+        boolean written =
+                state.populated().contains(volume)
+                        && state.findStatus(volume).filter(BindStatus::unchanged).isEmpty();
+        if (written
+                && bind.declared() == null
+                && (LocalFiles.isDatabase(root) || !Files.isReadable(root))) {
+            notices.accept(
+                    "%s is a database or cannot be read, so volume %s keeps its own data"
+                            .formatted(path, volume));
+            sources.add(new BindPlan.Source(path, description, null));
+            return withoutFiles(bind, volume);
+        }
+        List<Path> declared = declaredIn(root, BindKind.DATA);
+        List<Path> replacing = declaredIn(root, BindKind.FILES);
+        List<String> files = inVolume(root, replacing);
+        BindImage image =
+                reader.read(
+                        bind,
+                        root,
+                        false,
+                        each ->
+                                replacing.stream().anyMatch(inner -> inner.startsWith(each))
+                                        ? Treatment.INCLUDE
+                                        : treatment(root, each, volume, declared.contains(each)));
+        List<Path> seeds =
+                Stream.concat(declared.stream(), image.seeds().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        List<String> data = inVolume(root, seeds);
+        Optional<ProjectMount> unchanged =
+                findUnchanged(volume, image)
+                        .filter(each -> each.dataPaths().containsAll(data))
+                        .or(() ->
+                                findOlderVersion(bind, root, volume, image)
+                                        .filter(each ->
+                                                each.dataPaths().equals(inVolume(root, declared))));
         String version = unchanged.map(ProjectMount::image).orElse(image.reference());
-        List<Path> data = declaredIn(root, BindKind.DATA);
-        List<Path> files = declaredIn(root, BindKind.FILES);
         sources.add(
                 new BindPlan.Source(
                         path,
@@ -159,42 +266,79 @@ final class BindContents {
                                 + (files.isEmpty()
                                         ? ""
                                         : " unless the same file changes in "
-                                                + String.join(
-                                                        ", ",
-                                                        files.stream()
-                                                                .map(bind::relative)
-                                                                .toList()))
-                                + (state.volumes().contains(volume)
-                                        ? ""
-                                        : " (with :ro it needs no volume)"),
+                                                + replacing.stream()
+                                                        .map(bind::relative)
+                                                        .collect(Collectors.joining(", "))),
                         upload(image, version)));
-        data.forEach(each ->
+        seeds.forEach(each ->
                 sources.add(
                         new BindPlan.Source(
-                                bind.relative(each),
-                                "data in volume " + volume + ", never overwritten",
-                                null)));
-
-        if (unchanged.isEmpty()) {
-            findOtherOrigin(bind, volume)
-                    .ifPresent(origin ->
-                            notices.accept(
-                                    "%s replaces files that were shipped from %s; existing directories keep their owners. %s"
-                                            .formatted(path, origin, OTHER_PROJECT)));
-        }
+                                bind.relative(each), description + ", never overwritten", null)));
         return new ProjectMount(
                 volume,
                 version,
                 false,
-                unchanged.map(ProjectMount::origin).orElse(bind.project().toString()),
-                inVolume(root, data),
-                inVolume(root, files));
+                bind.project().toString(),
+                unchanged.map(ProjectMount::dataPaths).orElse(data),
+                files,
+                shipment);
+    }
+
+    /// A mount that leaves the volume's content as it is.
+    private ProjectMount withoutFiles(Bind bind, String volume) {
+        // Version 0.3.0 marked this case as a seed, and older nodes still need that for a volume
+        // with files.
+        return state.findDeployed(volume)
+                .filter(ProjectMount::seedOnly)
+                .orElse(
+                        new ProjectMount(
+                                        volume,
+                                        "",
+                                        exists(volume)
+                                                && state.findDeployed(volume).isEmpty()
+                                                && state.findStatus(volume).isEmpty(),
+                                        bind.project().toString())
+                                .withShipment(shipment));
+    }
+
+    /// A local Compose run leaves files that only the container's user can read. They are no obstacle once the volume has its own.
+    private Treatment treatment(Path root, Path path, String volume, boolean declaredData) {
+        boolean populated = state.populated().contains(volume);
+        if (populated && !Files.isSymbolicLink(path) && !Files.isReadable(path)) {
+            notices.accept(binds.getFirst().relative(path) + " cannot be read, and is not shipped");
+            return Treatment.SEEDED;
+        }
+        if (!declaredData
+                && !(Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                        && LocalFiles.isDatabase(path))) {
+            return Treatment.INCLUDE;
+        }
+        List<String> name = inVolume(root, List.of(path));
+        return populated
+                        && state.deployed(volume)
+                                .anyMatch(each -> each.dataPaths().containsAll(name))
+                ? Treatment.SEEDED
+                : Treatment.SEED;
+    }
+
+    /// In version 0.3.0, the paths that are seeded once were part of the version.
+    private Optional<ProjectMount> findOlderVersion(
+            Bind bind, Path root, String volume, BindImage image) {
+        return !image.seeds().isEmpty()
+                        && image.seeds().stream().allMatch(Files::isReadable)
+                        && state.deployed(volume).anyMatch(each -> each.shipment() == null)
+                ? findUnchanged(volume, reader.read(bind, root, false))
+                        .filter(each -> state.hasImage().test(each.image()))
+                : Optional.empty();
     }
 
     /// The deployed version that has these files, preferably with the same owners and modes.
     private Optional<ProjectMount> findUnchanged(String source, BindImage image) {
         return state.deployed(source)
                 .filter(image::matches)
+                .filter(each ->
+                        each.image().equals(image.reference())
+                                || state.hasImage().test(each.image()))
                 .max(Comparator.comparing(each -> each.image().equals(image.reference())));
     }
 
@@ -221,13 +365,29 @@ final class BindContents {
                 .toList();
     }
 
-    private Optional<String> findOtherOrigin(Bind bind, String volume) {
-        return state.findDeployed(volume)
-                .map(ProjectMount::origin)
-                .filter(origin -> !origin.isEmpty() && !origin.equals(bind.project().toString()));
+    /// Two unrelated directories can have the same name, and therefore the same project name.
+    private void warnAboutOtherOrigin(Bind bind, Path root, String volume) {
+        List<BindStatus.User> users = state.users(volume);
+        List<String> origins =
+                Stream.concat(
+                                users.stream().map(BindStatus.User::origin),
+                                state.deployed(volume).map(ProjectMount::origin))
+                        .toList();
+        if (exists(volume)
+                && !origins.contains(bind.project().toString())
+                && users.stream().noneMatch(each -> each.checkout().equals(shipment.checkout()))) {
+            notices.accept(
+                    "%s uses the data that an earlier deployment%s left in volume %s. If that is a different project, give this one its own name"
+                            .formatted(
+                                    bind.relative(root),
+                                    origins.isEmpty() || origins.getLast().isEmpty()
+                                            ? ""
+                                            : " from " + origins.getLast(),
+                                    volume));
+        }
     }
 
-    private ProjectMount data(Bind bind, Path root, String volume) {
+    private ProjectMount seed(Bind bind, Path root, String volume) {
         String path = bind.relative(root);
         String description = "data in volume " + volume;
         for (Path files : declaredIn(root, BindKind.FILES)) {
@@ -235,91 +395,30 @@ final class BindContents {
                     "%s is not shipped despite x-belt: {bind: files}, because it is part of the data in volume %s. To ship it, move it out of %s and change the mount's source"
                             .formatted(bind.relative(files), volume, path));
         }
-        Optional<ProjectMount> deployed = state.findDeployed(volume);
-        if (deployed.isPresent() || state.populated().contains(volume)) {
-            findOtherOrigin(bind, volume)
-                    .ifPresent(origin ->
-                            notices.accept(
-                                    "%s uses the data of project %s as deployed from %s. %s"
-                                            .formatted(path, stack, origin, OTHER_PROJECT)));
-            if (deployed.isEmpty()) {
-                notices.accept(
-                        "%s uses the data that an earlier deployment of %s left in volume %s. %s"
-                                .formatted(path, stack, volume, OTHER_PROJECT));
-            }
-            if (bind.declared() == null && !BindHeuristics.isEmpty(root)) {
+        Optional<String> deployed = state.findDeployed(volume).map(ProjectMount::image);
+        String image;
+        if (state.populated().contains(volume)
+                || deployed.filter(each -> each.isEmpty() || state.hasImage().test(each))
+                        .isPresent()) {
+            if (bind.declared() == null
+                    && Files.exists(root)
+                    && !LocalFiles.isEmptyDirectory(root)) {
                 notices.accept(
                         path
-                                + " is data, so local changes are not shipped. Set x-belt: {bind: data} on the mount to confirm this, or {bind: files} to ship them");
-            } else if (bind.declared() == null
-                    && Files.exists(root)
-                    && deployed.filter(seed -> read(bind, root, true).matches(seed)).isEmpty()) {
-                notices.accept(
-                        "%s is already in the cluster, so a local chown or chmod has no effect. To change its owner, run: %s. Set x-belt: {bind: data} on the mount to hide this notice"
-                                .formatted(path, chownCommand(bind, root)));
+                                + " was seeded once, so local changes are not shipped. Set x-belt: {bind: data} on the mount to confirm this, or {bind: files} to ship them");
             }
             sources.add(new BindPlan.Source(path, description + ", never overwritten", null));
-            return new ProjectMount(
-                    volume,
-                    deployed.map(ProjectMount::image).orElse(""),
-                    true,
-                    deployed.map(ProjectMount::origin).orElse(bind.project().toString()));
+            image = deployed.orElse("");
+        } else if (isMissing(root)) {
+            missing.add(root);
+            sources.add(new BindPlan.Source(path, description + ", starts empty", null));
+            image = "";
+        } else {
+            BindImage seed = reader.read(bind, root, true);
+            sources.add(new BindPlan.Source(path, description + ", seeded once", seed));
+            image = seed.reference();
         }
-        BindImage seed =
-                Files.notExists(root, LinkOption.NOFOLLOW_LINKS) && layout.below(root).isEmpty()
-                        ? null
-                        : read(bind, root, true);
-        sources.add(
-                new BindPlan.Source(
-                        path,
-                        description + (seed == null ? ", starts empty" : ", seeded once"),
-                        seed));
-        return new ProjectMount(
-                volume, seed == null ? "" : seed.reference(), true, bind.project().toString());
-    }
-
-    private String chownCommand(Bind bind, Path root) {
-        Bind writer =
-                binds.stream()
-                        .filter(each -> each.source().equals(root) && !each.mount().readOnly())
-                        .findFirst()
-                        .orElse(bind);
-        return "belt compose run --project-name %s --rm --no-deps -u 0 --entrypoint chown %s -R UID:GID %s"
-                .formatted(
-                        stack,
-                        writer.service().substring(stack.length() + 1),
-                        ShellWords.join(List.of(writer.mount().target())));
-    }
-
-    /// The paths below a bind's source that other mounts of its service hide, such as `node_modules`.
-    Stream<Path> hiddenIn(Bind bind) {
-        Path target = Path.of(bind.mount().target()).normalize();
-        return Objects.requireNonNull(services.get(bind.service())).container().mounts().stream()
-                .map(mount -> Path.of(mount.target()).normalize())
-                .filter(other -> other.startsWith(target) && !other.equals(target))
-                .map(other -> bind.source().resolve(target.relativize(other)));
-    }
-
-    private BindImage read(Bind bind, Path root, boolean data) {
-        var covered = new HashSet<>(layout.below(root));
-        hiddenIn(bind)
-                .filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-                .filter(path ->
-                        binds.stream()
-                                .filter(each -> each.overlaps(path))
-                                .allMatch(each -> hiddenIn(each).anyMatch(path::startsWith)))
-                .forEach(covered::add);
-        var tree = new SourceTree(bind, root, covered, data);
-        if (!tree.omitted().isEmpty()) {
-            notices.accept(
-                    "not shipped: "
-                            + tree.omitted().stream().sorted().collect(Collectors.joining(", ")));
-        }
-        if (!root.startsWith(bind.project())) {
-            notices.accept(
-                    bind.relative(root)
-                            + " is outside the project directory, and is shipped to the cluster");
-        }
-        return new BindImage(stack, bind, root, tree);
+        return new ProjectMount(volume, image, true, bind.project().toString())
+                .withShipment(shipment);
     }
 }

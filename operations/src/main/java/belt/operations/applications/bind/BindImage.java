@@ -19,10 +19,11 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /// The files of a bind as a cluster image with one layer. Its digest depends on names, content, modes and owners, but not on times.
-/// Its tag begins with a second digest, which leaves out the owner and umask of the {@link Checkout}.
+/// Its tag begins with a second digest, which leaves out the owner and umask of the {@link Checkout}, and the paths that are seeded once.
 public final class BindImage {
     private static final int PORTABLE_DIGITS = 10;
 
@@ -58,18 +59,25 @@ public final class BindImage {
         return image;
     }
 
+    Set<Path> seeds() {
+        return tree.seeds();
+    }
+
     String reference() {
         return image.name() + "@" + image.digest();
     }
 
     /// Whether a deployed version has these files. In the directory that shipped it, any new owner or mode is deliberate.
     boolean matches(ProjectMount deployed) {
-        boolean otherCheckout = !deployed.origin().equals(bind.project().toString());
+        boolean portable =
+                !deployed.origin().equals(bind.project().toString())
+                        || !deployed.dataPaths().isEmpty()
+                        || (bind.mount().readOnly() && LocalFiles.isPlaceholder(root));
         return ClusterImage.find(deployed.image())
                 .filter(other -> other.repository().equals(image.repository()))
                 .filter(other ->
                         other.digest().equals(image.digest())
-                                || (otherCheckout
+                                || (portable
                                         && other.tag()
                                                 .regionMatches(0, image.tag(), 0, PORTABLE_DIGITS)))
                 .isPresent();
@@ -79,13 +87,16 @@ public final class BindImage {
         Checkout checkout = Checkout.of(bind.project());
         var text = new StringJoiner("\0").add(layer.contentDigest());
         tree.entries()
-                .forEach((path, entry) ->
+                .forEach((path, entry) -> {
+                    if (!tree.isInSeed(path)) {
                         text.add(entry.name())
                                 .add(entry.type() + " " + entry.sizeBytes())
                                 .add(entry.linkTarget())
                                 .add(
                                         (tree.isMountPoint(path) ? Checkout.STANDARD : checkout)
-                                                .describe(entry)));
+                                                .describe(entry));
+                    }
+                });
         return Sha256.ofText(text.toString());
     }
 
@@ -131,7 +142,11 @@ public final class BindImage {
         MessageDigest contents = Sha256.algorithm();
         for (Map.Entry<Path, TarEntry> each : tree.entries().entrySet()) {
             try (InputStream content = open(each.getKey(), each.getValue().sizeBytes())) {
-                tar.copyWithOwner(each.getValue(), new DigestInputStream(content, contents));
+                tar.copyWithOwner(
+                        each.getValue(),
+                        tree.isInSeed(each.getKey())
+                                ? content
+                                : new DigestInputStream(content, contents));
             }
         }
         tar.finish();

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// What the source of a bind mount is; the values of `x-belt.bind`.
 public enum BindKind {
-    /// Comes with the project, and each deployment ships its changes.
+    /// Belongs to the project, whose changes replace those of containers.
     FILES,
     /// Belongs to the containers after it has been seeded.
     DATA,

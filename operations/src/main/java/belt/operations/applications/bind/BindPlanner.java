@@ -1,10 +1,14 @@
 package belt.operations.applications.bind;
 
+import belt.core.RandomId;
+import belt.model.Dialect;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.Shipment;
 import belt.model.setting.Claims;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -26,6 +31,8 @@ final class BindPlanner {
     private final BindState state;
     private final VolumeLayout layout;
     private final BindContents contents;
+    private final boolean ownedByDirectory;
+    private final Set<String> nodePaths = new TreeSet<>();
     private final Set<String> notices = new LinkedHashSet<>();
 
     BindPlanner(
@@ -43,8 +50,30 @@ final class BindPlanner {
                 binds.stream()
                         .filter(bind -> bind.local() && findNodePath(bind).isEmpty())
                         .toList();
-        layout = new VolumeLayout(stack, shipped, state);
-        contents = new BindContents(stack, services, shipped, layout, state, notices::add);
+        ownedByDirectory =
+                services.values().stream()
+                        .anyMatch(spec -> spec.dialect().has(Dialect.Rule.DIRECTORY_OWNS_BINDS));
+        Shipment shipment =
+                shipped.isEmpty()
+                        ? new Shipment("", stack, "")
+                        : new Shipment(
+                                RandomId.next(),
+                                stack,
+                                LocalFiles.identify(shipped.getFirst().project()));
+        layout =
+                new VolumeLayout(
+                        stack,
+                        shipped,
+                        shipped.isEmpty()
+                                ? Map.of()
+                                : new ExistingVolumes(
+                                                shipment,
+                                                shipped,
+                                                state,
+                                                ownedByDirectory,
+                                                notices::add)
+                                        .find());
+        contents = new BindContents(shipment, services, shipped, layout, state, notices::add);
     }
 
     BindPlan plan() {
@@ -61,7 +90,16 @@ final class BindPlanner {
                                 .formatted(bind.relative(bind.source()), nodePath.get()));
             }
         }
-        return new BindPlan(services, contents.sources(), List.copyOf(notices));
+        if (!nodePaths.isEmpty()) {
+            notices.add(
+                    "paths on the node are not shipped, and are created as directories if they are missing: %s. If a node already has them, add a placement constraint for that node"
+                            .formatted(String.join(", ", nodePaths)));
+        }
+        return new BindPlan(
+                services,
+                contents.sources(),
+                List.copyOf(notices),
+                ownedByDirectory ? contents.missingDirectories() : List.of());
     }
 
     /// The path on the nodes, if this bind or one that contains it already works there.
@@ -107,12 +145,6 @@ final class BindPlanner {
     /// A claim without a volume keeps the tasks that share a directory on the node that has it.
     private void createOnNode(Bind bind) {
         Mount mount = bind.mount();
-        if (BindHeuristics.namesFile(bind)) {
-            notices.add(
-                    mount.source()
-                            + " is a path on the nodes and is not shipped; it must exist there");
-            return;
-        }
         replace(
                 bind,
                 List.of(
@@ -139,14 +171,14 @@ final class BindPlanner {
                                         stack,
                                         BindKind.HOST,
                                         Path.of("/").relativize(other.source()))));
-        notices.add(
-                mount.source()
-                        + " is a path on the node and is not shipped; it is created if it is missing. If a node already has it, add a placement constraint for that node");
+        nodePaths.add(mount.source());
     }
 
     private void ship(Bind bind) {
         Path source = bind.source();
-        contents.requireSource(bind);
+        if (bind.declared() == BindKind.FILES && Files.notExists(source)) {
+            throw bind.invalid(BindProblem.MISSING, source, "does not exist");
+        }
         var mounts = new ArrayList<Mount>();
         mounts.add(
                 layout.findEnclosing(source)
@@ -188,7 +220,10 @@ final class BindPlanner {
                                         .formatted(spec.name(), bind.mount().target()));
                         return spec;
                     }
-                    if (replicas && volume.kind() == BindKind.DATA && !bind.mount().readOnly()) {
+                    if (replicas
+                            && volume.kind() == BindKind.DATA
+                            && !bind.mount().readOnly()
+                            && !state.volumes().contains(volume.name())) {
                         notices.add(
                                 "the replicas of %s all write to %s; keep one replica if that is a database"
                                         .formatted(spec.name(), bind.mount().target()));

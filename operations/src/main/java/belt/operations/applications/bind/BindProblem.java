@@ -8,9 +8,10 @@ public enum BindProblem implements ProblemCode {
     UNREADABLE(
             "bind.unreadable",
             "Make the file readable, stop programs that write to it, and deploy again"),
-    TOO_LARGE(
-            "bind.too-large",
-            "Bind a smaller directory, or copy it to a node and set x-belt: {bind: host} on the mount"),
+    IN_USE("bind.in-use", "Remove the other project, or give this project another name"),
+    OPEN_DATABASE(
+            "bind.open-database",
+            "Mount the directory of the database, or stop its application and checkpoint it"),
     OLD_MANAGER(
             "bind.old-manager",
             "Run belt upgrade, or set x-belt: {bind: host} on a mount whose path exists on the nodes"),

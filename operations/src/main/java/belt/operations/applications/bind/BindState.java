@@ -3,6 +3,8 @@ package belt.operations.applications.bind;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.core.StackLabel;
+import belt.model.BindStatus;
 import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
@@ -27,12 +29,24 @@ import java.util.stream.Stream;
 /// @param volumes the names of all volumes that are claimed, mounted or have data
 /// @param populated those that a node reports to have data
 /// @param nodePaths the paths on nodes to which containers have written
+/// @param statuses of the populated volumes, except those on older nodes
+/// @param hasImage tests whether the cluster has a pinned image
 public record BindState(
         Map<String, ServiceSpec> services,
         Set<String> volumes,
         Set<String> populated,
-        Set<String> nodePaths) {
+        Set<String> nodePaths,
+        Map<String, BindStatus> statuses,
+        Predicate<String> hasImage) {
     public static final BindState EMPTY = new BindState(Map.of(), Set.of(), Set.of(), Set.of());
+
+    BindState(
+            Map<String, ServiceSpec> services,
+            Set<String> volumes,
+            Set<String> populated,
+            Set<String> nodePaths) {
+        this(services, volumes, populated, nodePaths, Map.of(), _ -> true);
+    }
 
     public static BindState read(
             ClusterClient manager, List<ServiceSummary> live, List<Bind> binds) {
@@ -43,6 +57,7 @@ public record BindState(
         var volumes = new TreeSet<String>();
         var populated = new HashSet<String>();
         var paths = new HashSet<String>();
+        var statuses = new TreeMap<String, BindStatus>();
         Predicate<ServiceSummary> mountsNodePath =
                 service ->
                         binds.stream()
@@ -59,11 +74,29 @@ public record BindState(
         for (NodeVolumes report : manager.volumes().reported().values()) {
             report.volumes().stream()
                     .filter(LocalVolume::hasCurrentData)
-                    .forEach(each -> populated.add(each.name()));
+                    .forEach(each -> {
+                        populated.add(each.name());
+                        if (each.bind() != null) {
+                            statuses.put(each.name(), each.bind());
+                        }
+                    });
             paths.addAll(report.paths());
         }
         volumes.addAll(populated);
-        return new BindState(services, volumes, populated, paths);
+        var digests = new HashSet<String>();
+        return new BindState(
+                services,
+                volumes,
+                populated,
+                paths,
+                statuses,
+                image -> {
+                    if (digests.isEmpty()) {
+                        manager.images().list().forEach(each -> digests.add(each.digest()));
+                    }
+                    return image.isEmpty()
+                            || digests.contains(image.substring(image.indexOf('@') + 1));
+                });
     }
 
     private static boolean isRejected(TaskSamples samples, ServiceSummary service) {
@@ -105,6 +138,33 @@ public record BindState(
                                         && mount.target().equals(bind.mount().target())
                                         && (suffix.isEmpty()
                                                 || mount.source().endsWith("/" + suffix))))
+                .findFirst();
+    }
+
+    Optional<BindStatus> findStatus(String volume) {
+        return Optional.ofNullable(statuses.get(volume));
+    }
+
+    List<BindStatus.User> users(String volume) {
+        return findStatus(volume).map(BindStatus::users).orElse(List.of());
+    }
+
+    /// The deployed projects that mount a volume.
+    List<String> projects(String volume) {
+        return services.values().stream()
+                .filter(spec ->
+                        spec.container().projectMounts().stream()
+                                .anyMatch(each -> each.source().equals(volume)))
+                .map(spec -> spec.labels().getOrDefault(StackLabel.NAME, ""))
+                .distinct()
+                .toList();
+    }
+
+    /// What one service has mounted from a source.
+    Optional<ProjectMount> findDeployed(String service, String source) {
+        return Stream.ofNullable(services.get(service))
+                .flatMap(spec -> spec.container().projectMounts().stream())
+                .filter(each -> each.source().equals(source))
                 .findFirst();
     }
 

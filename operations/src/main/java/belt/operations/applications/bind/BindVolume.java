@@ -9,12 +9,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The volume that replaces a bind. Its name encodes the path and the original kind, so both outlast the services and are the same for every checkout.
+/// The volume that replaces a bind. Its name encodes the path, so it outlasts the services and is the same for every checkout.
 ///
 /// @param path relative to the project; for {@link BindKind#HOST}, to the node's root
 public record BindVolume(String stack, BindKind kind, Path path) {
     private static final Pattern SUFFIX =
             Pattern.compile("(files|data|host)-((?:[A-Za-z0-9.-]|__|_(?!00)[0-9A-F]{2})+)");
+
+    /// Parses the name of any project's volume.
+    static Optional<BindVolume> find(String name) {
+        int end = name.indexOf(ProjectMount.VOLUME_INFIX);
+        return end < 0 ? Optional.empty() : find(name.substring(0, end), name);
+    }
 
     static Optional<BindVolume> find(String stack, String name) {
         String prefix = stack + ProjectMount.VOLUME_INFIX;

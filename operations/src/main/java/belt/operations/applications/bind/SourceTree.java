@@ -16,12 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Lists the source of a bind and checks its links and size, without reading any file.
+/// Lists the source of a bind and checks its links, without reading any file.
 final class SourceTree {
-    static final long MAX_BYTES = 512L << 20;
-    static final int MAX_ENTRIES = 100_000;
+    /// How a path inside the source is shipped.
+    enum Treatment {
+        INCLUDE,
+        EXCLUDE,
+        /// It is shipped, but is not part of the version.
+        SEED,
+        /// The volume already has its own copy.
+        SEEDED
+    }
 
     private final Bind bind;
     private final Path root;
@@ -30,12 +39,19 @@ final class SourceTree {
     private final Map<Path, TarEntry> entries = new TreeMap<>();
     private final List<String> omitted = new ArrayList<>();
     private final Set<Path> mountPoints = new HashSet<>();
-    private long sizeBytes;
+    private final Function<Path, Treatment> treatment;
+    private final Set<Path> seeds = new TreeSet<>();
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
-    /// @param data whether containers have created the links, which may then point anywhere
-    SourceTree(Bind bind, Path root, Set<Path> covered, boolean data) {
+    /// @param data whether the whole source is shipped only once
+    SourceTree(
+            Bind bind,
+            Path root,
+            Set<Path> covered,
+            boolean data,
+            Function<Path, Treatment> treatment) {
+        this.treatment = treatment;
         this.bind = bind;
         this.root = root;
         this.covered = covered;
@@ -56,6 +72,15 @@ final class SourceTree {
     /// Whether an entry was added for a mount, and has no local owner or mode.
     boolean isMountPoint(Path path) {
         return mountPoints.contains(path);
+    }
+
+    /// The outermost paths that are seeded once.
+    Set<Path> seeds() {
+        return seeds;
+    }
+
+    boolean isInSeed(Path path) {
+        return seeds.stream().anyMatch(path::startsWith);
     }
 
     List<String> omitted() {
@@ -84,7 +109,7 @@ final class SourceTree {
                 return;
             }
             long size = type == TarEntry.Type.FILE ? (long) stat.getOrDefault("size", 0L) : 0;
-            add(
+            entries.put(
                     path,
                     new TarEntry(
                             name(path),
@@ -110,7 +135,13 @@ final class SourceTree {
     private void visitChild(Path path) {
         if (path.endsWith(".belt") || (!data && path.endsWith(".git"))) {
             omitted.add(bind.relative(path));
-        } else {
+            return;
+        }
+        Treatment how = treatment.apply(path);
+        if ((how == Treatment.SEED || how == Treatment.SEEDED) && !isInSeed(path)) {
+            seeds.add(path);
+        }
+        if (how == Treatment.INCLUDE || how == Treatment.SEED) {
             visit(path);
         }
     }
@@ -125,7 +156,7 @@ final class SourceTree {
         return real;
     }
 
-    /// Links are shipped as links, and the container resolves them.
+    /// Links are shipped as links, and the container resolves them. In a writable source, containers may have created links to anywhere.
     private String linkTarget(Path link) throws IOException {
         Path target = Files.readSymbolicLink(link);
         Path resolved = link.resolveSibling(target).normalize();
@@ -135,6 +166,7 @@ final class SourceTree {
                                 || resolved.startsWith("/dev")
                                 || Files.notExists(resolved));
         if (!data
+                && bind.mount().readOnly()
                 && !inContainer
                 && !resolved.startsWith(bind.project())
                 && !resolved.startsWith(root)) {
@@ -148,22 +180,6 @@ final class SourceTree {
                 BindProblem.LINK,
                 link,
                 "is a link to " + target + ", which is outside the project");
-    }
-
-    private void add(Path path, TarEntry entry) {
-        entries.put(path, entry);
-        sizeBytes += entry.sizeBytes();
-        if (sizeBytes > MAX_BYTES || entries.size() > MAX_ENTRIES) {
-            throw bind.invalid(
-                    BindProblem.TOO_LARGE,
-                    root,
-                    "exceeds the limit of %s for a bind mount, at %s"
-                            .formatted(
-                                    sizeBytes > MAX_BYTES
-                                            ? (MAX_BYTES >> 20) + " MiB"
-                                            : MAX_ENTRIES + " files",
-                                    bind.relative(path)));
-        }
     }
 
     private void addMountPoint(Path path) {

@@ -1,5 +1,7 @@
 package belt.operations.applications.bind;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,17 +18,9 @@ final class VolumeLayout {
     private final NavigableMap<Path, BindVolume> volumes = new TreeMap<>();
 
     /// @param binds those whose sources are on the operator's machine
-    VolumeLayout(String stack, List<Bind> binds, BindState state) {
-        if (binds.isEmpty()) {
-            return;
-        }
-        Path project = binds.getFirst().project();
-        state.volumes().stream()
-                .flatMap(name -> BindVolume.find(stack, name).stream())
-                .filter(volume -> volume.kind() != BindKind.HOST)
-                .forEach(volume ->
-                        volumes.putIfAbsent(project.resolve(volume.path()).normalize(), volume));
-        Set<Path> existing = Set.copyOf(volumes.keySet());
+    /// @param existing by local path
+    VolumeLayout(String stack, List<Bind> binds, Map<Path, BindVolume> existing) {
+        volumes.putAll(existing);
         Map<Path, List<Bind>> bySource =
                 binds.stream()
                         .collect(
@@ -35,26 +28,40 @@ final class VolumeLayout {
                                         Bind::source, TreeMap::new, Collectors.toList()));
         bySource.forEach((source, same) -> {
             Optional<BindKind> declared = findDeclared(same);
-            BindKind kind =
-                    declared.orElseGet(() ->
-                            same.stream().anyMatch(BindHeuristics::isData)
-                                    ? BindKind.DATA
-                                    : BindKind.FILES);
+            BindKind kind = declared.orElse(BindKind.DATA);
             boolean written =
                     declared.equals(Optional.of(BindKind.DATA))
                             || same.stream().anyMatch(bind -> !bind.mount().readOnly());
+            // With a volume of its own, a nested directory is not updated whenever its parent
+            // changes.
             boolean separate =
                     findEnclosing(source)
                             .map(outer ->
-                                    !existing.contains(outer)
-                                            && at(outer).kind() != kind
+                                    !existing.containsKey(outer)
                                             && (declared.isPresent()
-                                                    || (written && kind == BindKind.DATA)))
+                                                    ? !declared.equals(
+                                                            findDeclared(
+                                                                    bySource.getOrDefault(
+                                                                            outer, List.of())))
+                                                    : written
+                                                            && !Files.isRegularFile(source)
+                                                            && hasOwnFiles(outer)))
                             .orElse(written);
             if (separate) {
-                volumes.put(source, new BindVolume(stack, kind, project.relativize(source)));
+                volumes.put(
+                        source,
+                        new BindVolume(stack, kind, same.getFirst().project().relativize(source)));
             }
         });
+    }
+
+    private static boolean hasOwnFiles(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return !LocalFiles.isDatabase(directory)
+                    && entries.anyMatch(each -> LocalFiles.head(each).length > 0);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// If the mounts of one source disagree, `data` wins, because it overwrites nothing.

@@ -80,10 +80,27 @@ record BindConverter(Compose compose) {
                                 mount,
                                 project,
                                 local,
-                                declared));
+                                declared,
+                                excluded(service, mount),
+                                secretFiles()));
             }
         }
         return binds;
+    }
+
+    private static List<Path> excluded(JsonObject service, Mount mount) {
+        return service.objects("volumes").stream()
+                .filter(given -> given.text("target").equals(mount.target()))
+                .flatMap(given -> given.texts(ExtensionKeys.KEY, "exclude").stream())
+                .map(path -> Path.of(mount.source(), path).normalize())
+                .toList();
+    }
+
+    private List<Path> secretFiles() {
+        return compose.section("secrets").values().stream()
+                .filter(secret -> secret.has("file"))
+                .map(secret -> Path.of(secret.text("file")).normalize())
+                .toList();
     }
 
     private boolean isHomeOrAbove(Path directory) {

@@ -34,6 +34,8 @@ final class MountShape {
                                     Map.of(
                                             "bind",
                                             Shape.oneOf("files", "data", "host"),
+                                            "exclude",
+                                            Shape.list(Shape.TEXT),
                                             "backup",
                                             ExtensionKeys::backup)),
                             "bind",

@@ -63,7 +63,10 @@ public record OneOff(
                         service.spec().container().projectMounts().stream()
                                 .anyMatch(mount ->
                                         volumes.contains(mount.source())
-                                                && !written.contains(mount)))
+                                                && written.stream()
+                                                        .noneMatch(each ->
+                                                                each.version()
+                                                                        .equals(mount.version()))))
                 .map(ServiceSummary::name)
                 .toList();
     }

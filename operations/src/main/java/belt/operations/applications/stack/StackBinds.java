@@ -10,6 +10,7 @@ import belt.operations.applications.bind.BindProblem;
 import belt.operations.applications.bind.BindState;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,15 @@ import java.util.stream.Stream;
 /// Adds a {@link BindPlan} to the deployment of a stack.
 ///
 /// @param stack with the final mounts
-record StackBinds(StackSpec stack, BindPlan plan) {
+record StackBinds(StackSpec stack, BindPlan plan, Reporter out) {
+    /// Comes after the builds, whose context may contain the directories.
+    private record CreateDirectories(BindPlan plan, Reporter out) implements StackStep.Bookkeeping {
+        @Override
+        public void execute(StackRun run) {
+            plan.createDirectories(out::warnOnce);
+        }
+    }
+
     static StackBinds of(StackSpec stack, BindState state, Reporter out) {
         BindPlan plan =
                 BindPlan.of(
@@ -34,7 +43,8 @@ record StackBinds(StackSpec stack, BindPlan plan) {
                 MountBackups.resolve(
                         stack.mapServices(spec -> plan.services().getOrDefault(spec.name(), spec)),
                         out),
-                plan);
+                plan,
+                out);
     }
 
     /// Warns about workers that are too old for shipped files.
@@ -94,7 +104,11 @@ record StackBinds(StackSpec stack, BindPlan plan) {
                                                 source.path(),
                                                 source.description(),
                                                 source.content()));
-        return new StackPlan(
-                others.stack(), Stream.concat(steps, others.steps().stream()).toList());
+        var all = new ArrayList<>(steps.toList());
+        all.addAll(others.steps());
+        if (!plan.directories().isEmpty()) {
+            all.add(new CreateDirectories(plan, out));
+        }
+        return new StackPlan(others.stack(), all);
     }
 }

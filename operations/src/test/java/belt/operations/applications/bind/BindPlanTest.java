@@ -3,11 +3,15 @@ package belt.operations.applications.bind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.core.BeltException;
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarInput;
+import belt.model.BindStatus;
+import belt.model.Dialect;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
+import belt.model.Shipment;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
@@ -16,11 +20,11 @@ import belt.operations.workspace.invocation.Environment;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,7 +101,7 @@ class BindPlanTest {
     }
 
     @Test
-    void classifiesSources() throws IOException {
+    void givesEveryWritableSourceAVolume() throws IOException {
         for (String file :
                 List.of(
                         "site.conf",
@@ -116,7 +120,7 @@ class BindPlanTest {
                                         "{type: bind, source: ./data, target: /j, x-belt: {bind: files}}, {type: bind, source: ./nfs, target: /k, x-belt: {bind: host}}")))
                 .containsExactly(
                         "./site.conf /a",
-                        "shop_bind-files-config/content /b",
+                        "shop_bind-data-config/content /b",
                         "shop_bind-data-app.db/content /c",
                         "shop_bind-data-pg/content /d",
                         "shop_bind-data-media/content /e",
@@ -161,7 +165,7 @@ class BindPlanTest {
                         "content/pg");
         assertThat(mounts(plan))
                 .contains(
-                        "shop_bind-files-./content /app",
+                        "shop_bind-data-./content /app",
                         "shop_bind-data-pg/content /app/pg",
                         "shop_bind-data-pg/content /db");
     }
@@ -185,9 +189,8 @@ class BindPlanTest {
         write("state/local", "x");
         assertThat(plan("./state:/a:ro, ./html:/b").services().values())
                 .flatExtracting(spec -> spec.container().projectMounts())
-                .containsExactly(
-                        new ProjectMount("shop_bind-data-state", "", true, project.toString()),
-                        new ProjectMount("shop_bind-files-html", "", true));
+                .hasSize(2)
+                .allMatch(mount -> mount.seedOnly() && mount.image().isEmpty());
     }
 
     @Test
@@ -224,13 +227,9 @@ class BindPlanTest {
 
     @Test
     void errorsNameTheFile() throws IOException {
-        assertThatThrownBy(() -> plan("./app.conf:/etc/app.conf"))
+        assertThatThrownBy(() ->
+                        plan("{type: bind, source: ./app.conf, target: /a, x-belt: {bind: files}}"))
                 .hasMessageContaining("./app.conf does not exist");
-        try (var file = new RandomAccessFile(write("big/video", "").toFile(), "rw")) {
-            file.setLength(1L << 36);
-        }
-        assertThatThrownBy(() -> plan("./big:/a:ro"))
-                .hasMessageContainingAll("512 MiB", "./big/video");
         Files.createSymbolicLink(write("html/a", "").resolveSibling("key"), write("../key", "x"));
         for (String mount : List.of("./html:/a:ro", "./html/key:/a")) {
             assertThatThrownBy(() -> plan(mount))
@@ -248,21 +247,150 @@ class BindPlanTest {
         }
     }
 
-    @Test
-    void reportsThatNewPermissionsOfDataAreNotShipped() throws IOException {
-        String mount = "./grafana:/var/lib/grafana";
-        Path directory = Files.createDirectory(project.resolve("grafana"));
-        BindPlan first = plan(mount);
+    private BindPlan composePlan(String name, String volumes) {
+        Environment io =
+                SilentEnvironment.of(
+                        project,
+                        Map.of(),
+                        "services: {web: {image: hello, volumes: [" + volumes + "]}}");
+        StackSpec stack =
+                ProjectConverter.convert(name, ComposeReader.read(List.of("-"), project, io), io)
+                        .mapServices(spec -> spec.withDialect(Dialect.COMPOSE));
+        return BindPlan.of(name, Map.of(), stack.services(), stack.source().binds(), state);
+    }
+
+    private static List<ProjectMount> shipped(BindPlan plan) {
+        return plan.services().values().stream()
+                .flatMap(spec -> spec.container().projectMounts().stream())
+                .toList();
+    }
+
+    /// The state after the plan has run and containers have written to its volumes.
+    private void deployed(BindPlan plan, boolean running) {
+        var statuses = new HashMap<String, BindStatus>();
+        for (ProjectMount mount : shipped(plan)) {
+            Shipment from = mount.shipment();
+            if (from != null) {
+                statuses.put(
+                        mount.source(),
+                        new BindStatus(
+                                mount.seedOnly(),
+                                false,
+                                false,
+                                List.of(
+                                        new BindStatus.User(
+                                                from.project(), from.checkout(), mount.origin()))));
+            }
+        }
         state =
                 new BindState(
-                        first.services(), Set.of("shop_bind-data-grafana"), Set.of(), Set.of());
-        assertThat(plan(mount).notices()).isEmpty();
-        Files.setAttribute(directory, "unix:mode", 0707);
-        assertThat(plan(mount).notices())
-                .singleElement()
-                .asString()
-                .contains("--entrypoint chown s0 -R UID:GID /var/lib/grafana");
-        assertThat(plan(mount).services()).isEqualTo(first.services());
+                        running ? plan.services() : Map.of(),
+                        statuses.keySet(),
+                        statuses.keySet(),
+                        Set.of(),
+                        statuses,
+                        _ -> true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"./data:/var/lib/app", "./data:/a.conf:ro", "./data:/data, .:/app"})
+    void createsAMissingDirectoryAndShipsWhatIsAddedLater(String mounts) throws IOException {
+        write("code", "x");
+        BindPlan first = composePlan("shop", mounts);
+        assertThat(project.resolve("data")).doesNotExist();
+        first.createDirectories(_ -> {});
+        deployed(first, true);
+        assertThat(project.resolve("data")).isEmptyDirectory();
+        assertThat(composePlan("shop", mounts).services()).isEqualTo(first.services());
+
+        write("data/dump.sql", "x");
+        assertThat(entries(composePlan("shop", mounts)))
+                .extracting(TarEntry::name)
+                .contains("content/dump.sql");
+        assertThat(shipped(composePlan("shop", mounts))).noneMatch(ProjectMount::seedOnly);
+    }
+
+    @Test
+    void deletingTheWholeLocalCopyChangesNothing() throws IOException {
+        write("uploads/photo", "x");
+        BindPlan first = composePlan("shop", "./uploads:/a");
+        deployed(first, true);
+        Files.move(project.resolve("uploads"), temporary.resolve("trash"));
+
+        assertThat(composePlan("shop", "./uploads:/a").services()).isEqualTo(first.services());
+        assertThat(composePlan("shop", "./uploads:/a").directories()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"./app:/app", "./app/store:/store"})
+    void aDatabaseIsUploadedOnceAndIsNotPartOfTheVersion(String mounts) throws IOException {
+        write("app/store/PG_VERSION", "17");
+        BindPlan first = plan(mounts);
+        assertThat(entries(first)).anyMatch(entry -> entry.name().endsWith("PG_VERSION"));
+        deployed(first, true);
+        write("app/store/table", "local rows");
+
+        assertThat(plan(mounts).services()).isEqualTo(first.services());
+        assertThat(plan(mounts).sources()).allMatch(source -> source.content() == null);
+    }
+
+    @Test
+    void refusesToSeedASqliteFileWithoutItsLog() throws IOException {
+        write("state", "SQLite format 3\0\0\0\2");
+        write("state-wal", "commits");
+
+        assertThatThrownBy(() -> plan("./state:/state")).hasMessageContaining("./state-wal");
+    }
+
+    @Test
+    void dataFollowsTheDirectoryButIsNeverSharedBetweenRunningProjects() throws IOException {
+        String mount = "./data:/data";
+        write("data/orders", "first day");
+        BindPlan shop = composePlan("shop", mount);
+        deployed(shop, true);
+        assertThat(mounts(composePlan("store", mount)))
+                .containsExactly("store_bind-data-data/content /data");
+        assertThat(composePlan("store", mount).notices())
+                .anyMatch(text -> text.contains("shop_bind-data-data"));
+
+        deployed(shop, false);
+        BindPlan renamed = composePlan("store", mount);
+        assertThat(mounts(renamed)).isEqualTo(mounts(shop));
+        Files.move(project, temporary.resolve("elsewhere"));
+        write("data/orders", "another project at the same path");
+        assertThat(mounts(composePlan("store", mount))).isNotEqualTo(mounts(shop));
+
+        deployed(renamed, false);
+        assertThat(mounts(composePlan("store", mount))).isEqualTo(mounts(shop));
+        deployed(renamed, true);
+        assertThatThrownBy(() -> composePlan("shop", mount))
+                .isInstanceOf(BeltException.Conflict.class);
+    }
+
+    @Test
+    void namesSecretFilesUntilTheyAreExcluded() throws IOException {
+        write(".env", "PASSWORD=x");
+        assertThat(plan(".:/app").notices()).anyMatch(text -> text.contains("exclude: [.env]"));
+
+        BindPlan plan = plan("{type: bind, source: ., target: /app, x-belt: {exclude: [.env]}}");
+        assertThat(plan.notices()).isEmpty();
+        assertThat(entries(plan)).extracting(TarEntry::name).containsExactly("content");
+    }
+
+    @Test
+    void uploadsAgainWhatTheClusterHasLost() throws IOException {
+        checkOut("ci", 1001, 002);
+        state =
+                new BindState(
+                        plan("./html:/www:ro").services(),
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        Map.of(),
+                        _ -> false);
+        checkOut("shop", 0, 022);
+
+        assertThat(entries(plan("./html:/www:ro"))).isNotEmpty();
     }
 
     @Test

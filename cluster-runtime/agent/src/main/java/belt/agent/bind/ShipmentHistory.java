@@ -1,0 +1,107 @@
+package belt.agent.bind;
+
+import belt.model.BindStatus;
+import belt.model.ProjectMount;
+import belt.model.Shipment;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Where the files of a volume came from, which decides what a version may remove. In each list, the most recent element is last.
+///
+/// @param seedOnly see {@link BindStatus#seedOnly}
+/// @param versions in the order in which they were first applied
+public record ShipmentHistory(
+        boolean seedOnly,
+        List<Version> versions,
+        List<Listing> listings,
+        List<BindStatus.User> users) {
+    static final ShipmentHistory EMPTY =
+            new ShipmentHistory(false, List.of(), List.of(), List.of());
+
+    private static final int MAX_VERSIONS = 100;
+    private static final int MAX_CHECKOUTS = 8;
+
+    /// @param added the paths that were new to the volume
+    public record Version(String key, List<String> added) {}
+
+    /// The paths that a checkout shipped last.
+    ///
+    /// @param checkout empty if only its path is known
+    public record Listing(String checkout, String origin, List<String> paths) {
+        boolean isFrom(ProjectMount mount) {
+            return checkout.isEmpty() || mount.shipment() == null
+                    ? origin.equals(mount.origin())
+                    : checkout.equals(mount.shipment().checkout());
+        }
+    }
+
+    /// @return -1 if the version is unknown
+    int indexOf(String key) {
+        return versions.stream().map(Version::key).toList().indexOf(key);
+    }
+
+    /// The paths that a version removes if it lacks them: those that its checkout shipped last and, in a rollback, those that were added after it.
+    /// For paths that are declared as files, a new clone at the same path counts as the same checkout.
+    Set<String> removableBy(ProjectMount mount) {
+        var paths = new HashSet<String>();
+        for (Listing listing : listings) {
+            if (listing.isFrom(mount)) {
+                paths.addAll(listing.paths());
+            } else if (listing.origin().equals(mount.origin())) {
+                listing.paths().stream()
+                        .filter(path ->
+                                mount.findDeclared(path)
+                                        .filter(mount.filePaths()::contains)
+                                        .isPresent())
+                        .forEach(paths::add);
+            }
+        }
+        int index = indexOf(Shipped.key(mount));
+        if (index >= 0 && mount.shipment() != null) {
+            versions.stream().skip(index + 1L).forEach(later -> paths.addAll(later.added()));
+        }
+        return paths;
+    }
+
+    /// @param paths those that the mount's checkout has now
+    ShipmentHistory withVersion(ProjectMount mount, Collection<String> paths, List<String> added) {
+        var applied = new ArrayList<>(versions);
+        if (indexOf(Shipped.key(mount)) < 0) {
+            applied.add(new Version(Shipped.key(mount), added));
+        }
+        var known = new ArrayList<>(listings);
+        known.removeIf(each -> each.isFrom(mount) || each.origin().equals(mount.origin()));
+        known.add(
+                new Listing(
+                        mount.shipment() == null ? "" : mount.shipment().checkout(),
+                        mount.origin(),
+                        List.copyOf(paths)));
+        return new ShipmentHistory(
+                mount.seedOnly(), last(MAX_VERSIONS, applied), last(MAX_CHECKOUTS, known), users);
+    }
+
+    ShipmentHistory withUser(ProjectMount mount) {
+        Shipment shipment = mount.shipment();
+        var user =
+                shipment == null
+                        ? new BindStatus.User("", "", mount.origin())
+                        : new BindStatus.User(
+                                shipment.project(), shipment.checkout(), mount.origin());
+        if (users.contains(user)) {
+            return this;
+        }
+        var known = new ArrayList<>(users);
+        known.removeIf(each ->
+                each.origin().equals(user.origin())
+                        && (each.project().isEmpty() || each.project().equals(user.project())));
+        known.add(user);
+        return new ShipmentHistory(seedOnly, versions, listings, last(MAX_CHECKOUTS, known));
+    }
+
+    static <T> List<T> last(int count, List<T> all) {
+        return List.copyOf(all.subList(Math.max(0, all.size() - count), all.size()));
+    }
+}
