@@ -233,22 +233,6 @@ class ComposeCommandsTest {
     }
 
     @Test
-    void warnsThatLocalhostNeedsACommonNode() throws IOException {
-        String services =
-                """
-                proxy: {image: hello, network_mode: host, deploy: {placement: {constraints: [node.hostname==node1]}}}
-                web: {image: hello, ports: ["127.0.0.1:8081:80"], deploy: {placement: {constraints: [RULE]}}}
-                public: {image: hello, ports: ["8082:80"]}
-                """;
-        write(services.replace("RULE", ""));
-        compose(0, "up --plan");
-        assertThat(run.err).contains("reaches shop_web through localhost");
-        write(services.replace("RULE", "node.hostname == node1"));
-        compose(0, "up --plan");
-        assertThat(run.err).doesNotContain("through localhost");
-    }
-
-    @Test
     void logsAreInOrderAcrossTasks() throws IOException {
         write("web: {image: hello, scale: 2}");
         compose(0, "up --wait");
@@ -258,13 +242,6 @@ class ComposeCommandsTest {
         assertThat(compose(0, "logs -n 3 --no-log-prefix").lines())
                 .containsExactly("line 0", "line 1", "line 2", "line 3", "line 4", "line 5");
         assertThat(compose(0, "logs -t")).endsWith("Z line 5\n");
-    }
-
-    @Test
-    void warnsThatTheDockerSocketShowsOneNode() throws IOException {
-        write("proxy: {image: hello, volumes: ['/var/run/docker.sock:/var/run/docker.sock']}");
-        compose(0, "up --plan");
-        assertThat(run.err).contains("service proxy mounts the Docker socket");
     }
 
     @Test

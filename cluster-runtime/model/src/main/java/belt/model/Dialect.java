@@ -67,8 +67,14 @@ public enum Dialect {
         AUTOMATIC_LOGINS(COMPOSE),
         /// A stored login is sent only to its own registry.
         LOGIN_PER_REGISTRY(COMPOSE),
-        /// Settings that assume a single host cause a warning.
-        SINGLE_HOST_WARNINGS(COMPOSE);
+        /// Tasks stay on their nodes, and services that depend on sharing a host run together; see {@link belt.model.placement.HostGroup}.
+        SINGLE_HOST_PLACEMENT(COMPOSE),
+        /// A project's own services take precedence in name resolution, and a `hostname` is an alias of its service.
+        PROJECT_DNS(COMPOSE),
+        /// A container's default route is on `eth0`.
+        DEFAULT_ROUTE_ON_ETH0(COMPOSE),
+        /// Names that the cluster would refuse or confuse are mapped to valid ones.
+        MAPPED_NAMES(COMPOSE);
 
         private final Dialect dialect;
 

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It also keeps the labels as they were written, including the user's own, so that decoding and encoding never change a service.
 public final class ServiceSettings implements MapEncoded {
+    /// Labels with this prefix are never a reason for an update.
+    private static final String FIRST_NODE = "belt.yaml.first-node";
+
     private final Map<String, String> labels;
     private final Claims claims;
     private final RunState runState;
@@ -110,6 +113,17 @@ public final class ServiceSettings implements MapEncoded {
     /// The volume that the service backs up, if it is a backup job.
     public Optional<String> backupVolume() {
         return Optional.ofNullable(backupVolume);
+    }
+
+    /// The id of the node that the deployment chose for the first task, knowing the services that it had yet to create.
+    public Optional<String> firstNode() {
+        return Optional.ofNullable(labels.get(FIRST_NODE));
+    }
+
+    public ServiceSettings withFirstNode(String id) {
+        var changed = new HashMap<>(labels);
+        changed.put(FIRST_NODE, id);
+        return new ServiceSettings(changed);
     }
 
     /// Changes whenever the routes or their CA do.

@@ -74,7 +74,10 @@ final class MoveCommand implements Command {
         List<ClaimedVolume> all = ClaimedVolume.list(manager);
         ClaimedVolume volume = requireVolume(call, manager, all);
         NodeSummary node = NodeNames.require(call, manager, call.argument(1));
-        List<ClaimedVolume> group = VolumeMove.together(all, volume);
+        List<ClaimedVolume> group =
+                call.has(noCopy) || call.given(retained)
+                        ? VolumeMove.ofSameTasks(all, volume)
+                        : VolumeMove.together(all, volume);
         boolean there = volume.claim().nodeId().equals(node.id());
         if (!there || volume.claim().version() == 0) {
             VolumeMove.requireFit(manager, group, node);

@@ -14,6 +14,7 @@ import belt.model.Task;
 import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.placement.HostGroups;
 import belt.model.route.ProxyLabels;
 import belt.model.state.GroupPolicy;
 import belt.store.Store;
@@ -85,8 +86,24 @@ final class StrandedTasks {
                         view -> names.stream().flatMap(name -> view.claim(name).stream()).toList());
         return claims.isEmpty()
                 ? !movable.computeIfAbsent(service.id(), _ -> isMovable(service))
+                        || isHeldByGroup(service.spec(), node)
                 : claims.stream()
                         .allMatch(claim -> !claim.moving() && claim.node().equals(node.id()));
+    }
+
+    private boolean isHeldByGroup(ServiceSpec spec, Node node) {
+        if (!HostGroups.appliesTo(spec) || spec.replicas() != 1) {
+            return false;
+        }
+        List<VolumeClaim> claims =
+                store.read(view ->
+                        new HostGroups(view.services().stream().map(Service::spec))
+                                .find(spec.name()).stream()
+                                        .flatMap(group -> group.volumes().stream())
+                                        .flatMap(volume -> view.claim(volume).stream())
+                                        .toList());
+        return !claims.isEmpty()
+                && claims.stream().allMatch(claim -> claim.node().equals(node.id()));
     }
 
     private boolean isMovable(Service service) {

@@ -5,6 +5,7 @@ import belt.model.Node;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.TaskState;
 import belt.store.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,8 +44,8 @@ final class Assignments {
         }
     }
 
-    /// Proposes a placement together with its claims: both are stored, or neither.
-    void addWith(List<String> volumes, Task task, Node node) {
+    /// Proposes a placement together with its claims, and stops the tasks that have to follow it: all is stored, or nothing.
+    void addWith(List<String> volumes, List<Long> displaced, Task task, Node node) {
         placements.increment();
         var actions = new ArrayList<Action>();
         volumes.forEach(volume -> actions.add(new Action.ClaimVolume(volume, node.id())));
@@ -56,6 +57,9 @@ final class Assignments {
                         List.of(
                                 new Action.NewTask(
                                         task.id(), task.slot(), node.number(), task.desired()))));
+        if (!displaced.isEmpty()) {
+            actions.add(new Action.DesireTasks(displaced, TaskState.SHUTDOWN));
+        }
         outbox.propose(actions, _ -> settled.accept(List.of(task.id())));
     }
 

@@ -5,6 +5,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.Demand;
 import belt.model.placement.Filter;
+import belt.model.placement.HostGroups;
 import belt.model.placement.Requirements;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +27,8 @@ final class Need {
     /// Whether its tasks get addresses on the cluster's networks.
     final boolean networked;
 
-    /// Its spec, if its tasks have named volumes.
-    final @Nullable ServiceSpec withVolumes;
+    /// Its spec, if volumes, earlier tasks or other services can tie its tasks to nodes.
+    final @Nullable ServiceSpec tied;
 
     /// Shared by all specs of the service.
     final NodeCounts counts;
@@ -56,7 +57,7 @@ final class Need {
         spreadOver = spec.task().placement().spreadOver();
         eligibility = sets.of(Requirements.of(spec).withEncrypted(encrypted));
         networked = spec.usesClusterNetwork() || spec.usesIngress();
-        withVolumes = new ServiceVolumes(spec).isClaimable() ? spec : null;
+        tied = new ServiceVolumes(spec).isClaimable() || HostGroups.appliesTo(spec) ? spec : null;
         this.counts = counts;
         this.failures = failures;
     }

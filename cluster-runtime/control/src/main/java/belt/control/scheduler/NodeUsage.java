@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The usage of each node: its tasks in the store, and pending placements. A task's reservations count until it has
@@ -30,6 +32,9 @@ final class NodeUsage {
     private final Needs needs;
     private final Map<TaskId, Placement> underWay = new HashMap<>();
 
+    /// The stored tasks of tied specs whose reservations count.
+    private final Set<TaskId> reserving = new HashSet<>();
+
     /// Nodes with more free capacity than before.
     private BitSet improved = new BitSet();
 
@@ -40,6 +45,11 @@ final class NodeUsage {
 
     @Nullable Placement underWay(TaskId task) {
         return underWay.get(task);
+    }
+
+    /// Whether a task of a tied spec still holds resources or ports. The store may be ahead of this.
+    boolean isReserving(Task task) {
+        return reserving.contains(task.id());
     }
 
     /// Returns and clears the nodes with more free capacity than at the last call.
@@ -86,6 +96,7 @@ final class NodeUsage {
             if (placed != null) {
                 placed.need().underWay--;
                 was = Charge.ACTIVE; // charged when it was decided, on the same node
+                track(after, placed.need(), is);
             }
         }
         Task task = after != null ? after : before;
@@ -98,6 +109,7 @@ final class NodeUsage {
         if (need == null) {
             return;
         }
+        track(task, need, is);
         int index = table.indexOf(task.nodeId());
         if (index >= 0) {
             charge(need, index, reserved(is) - reserved(was), active(is) - active(was));
@@ -109,6 +121,14 @@ final class NodeUsage {
         }
         if (is == Charge.NOTHING) {
             needs.release(need);
+        }
+    }
+
+    private void track(Task task, Need need, Charge charge) {
+        if (charge == Charge.NOTHING) {
+            reserving.remove(task.id());
+        } else if (need.needsRoom && need.tied != null) {
+            reserving.add(task.id());
         }
     }
 

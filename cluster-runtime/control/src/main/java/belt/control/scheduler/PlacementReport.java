@@ -59,9 +59,40 @@ public final class PlacementReport {
                             .map(task -> ClaimedPlace.of(view, service.spec(), task.slot()))
                             .toList();
             table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));
+            long first = GroupPlaces.firstSlot(view, service.id());
+            if (view.tasksOf(service.id()).stream()
+                    .anyMatch(task -> task.number() == 0 && task.slot() == first)) {
+                cluster.groups()
+                        .findHome(view, service.spec(), -1)
+                        .filter(home -> !home.hasData())
+                        .ifPresent(home ->
+                                verdicts.replaceAll(fit ->
+                                        table.indexOf(fit.node()) == home.node()
+                                                ? fit
+                                                : apart(fit, home)));
+            }
         }
         verdicts.sort(NEAREST);
         return verdicts;
+    }
+
+    private static NodeFit apart(NodeFit fit, GroupPlaces.Home home) {
+        if (home.volume().isEmpty() && !fit.obstacles().isEmpty()) {
+            return fit;
+        }
+        var obstacle =
+                new Obstacle(
+                        home.reason(),
+                        home.reason(),
+                        home.volume().isEmpty()
+                                ? ""
+                                : "move the volume " + home.volume() + " there",
+                        1,
+                        home.volume());
+        return new NodeFit(
+                fit.node(),
+                fit.hostname(),
+                Stream.concat(Stream.of(obstacle), fit.obstacles().stream()).toList());
     }
 
     /// A node that has the volumes of no waiting task misses by more than any other.

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// Finds the moves that even tasks out. A move is worth making if the scheduler, asked to place the task anew, has a
 /// better node than the present one by its own order. First each service is spread, then the nodes' sums are evened out. Tasks
@@ -67,17 +66,27 @@ public final class Rebalancing {
                     ? service.spec().mode() instanceof ServiceMode.Replicated
                     : chosen.contains(service.id())) {
                 findObstacle(service)
+                        .or(() ->
+                                cluster.groups()
+                                        .findGroup(view, service.spec())
+                                        .filter(_ -> service.spec().replicas() == 1)
+                                        .map(_ -> "it shares its host with other services"))
                         .ifPresentOrElse(
                                 why -> fixed.put(service.spec().name(), why),
-                                () -> add(view, service, cluster.need(service)));
+                                () -> add(view, service, cluster));
             }
         }
     }
 
-    private void add(View view, Service service, @Nullable Need need) {
+    private void add(View view, Service service, SchedulerCopy cluster) {
+        Need need = cluster.need(service);
         if (need == null) {
             return;
         }
+        long grouped =
+                cluster.groups().findGroup(view, service.spec()).isPresent()
+                        ? GroupPlaces.firstSlot(view, service.id())
+                        : -1;
         var movable = new Movable(service, need, new TreeMap<>());
         for (Task task :
                 view.tasksOf(service.id()).stream()
@@ -87,6 +96,7 @@ public final class Rebalancing {
             // a paused node keeps its tasks
             if (node >= 0
                     && table.usable().get(node)
+                    && task.slot() != grouped
                     && task.state() == TaskState.RUNNING
                     && task.desired() == TaskState.RUNNING) {
                 movable.tasks().computeIfAbsent(node, _ -> new ArrayDeque<>()).add(task);

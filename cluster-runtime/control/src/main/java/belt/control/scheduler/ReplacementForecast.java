@@ -22,18 +22,19 @@ final class ReplacementForecast {
     private final Needs needs;
     private final Need need;
     private final Instant now;
-    private final @Nullable VolumePlacement volumes;
+    private final @Nullable TiedPlacement ties;
 
-    ReplacementForecast(View view, NodeTable table, Needs needs, Need need, Instant now) {
+    ReplacementForecast(
+            View view, NodeTable table, GroupPlaces groups, Needs needs, Need need, Instant now) {
         this.view = view;
         this.table = table;
         this.needs = needs;
         this.need = need;
         this.now = now;
-        this.volumes =
-                need.withVolumes == null
+        this.ties =
+                need.tied == null
                         ? null
-                        : new VolumePlacement(view, table, need, need.withVolumes, now);
+                        : new TiedPlacement(view, table, groups, need, need.tied, now);
     }
 
     /// @param all the service's replacements, whose nodes must not be promised twice
@@ -97,9 +98,9 @@ final class ReplacementForecast {
         count(current, -1);
         reserve(old, current, -1);
         VolumePlacement.Decision decision =
-                volumes == null
+                ties == null
                         ? new VolumePlacement.Decision.Anywhere()
-                        : volumes.decide(
+                        : ties.decide(
                                 view, old.withDesired(TaskState.READY, old.meta()), preferred);
         int node =
                 switch (decision) {

@@ -8,6 +8,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
@@ -122,6 +123,7 @@ public final class Scheduler implements ControlLoop {
                         },
                         Change.OfNode.class,
                         Change.OfTask.class,
+                        Change.OfService.class,
                         Change.OfClaim.class,
                         Change.OfResource.class);
         Instant now = clock.instant();
@@ -138,9 +140,9 @@ public final class Scheduler implements ControlLoop {
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after, now);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
-                case Change.OfClaim _, Change.OfResource _ -> wakeTasksWithVolumes(state);
-                case Change.OfService _,
-                        Change.OfCluster _,
+                case Change.OfClaim _, Change.OfResource _, Change.OfService _ ->
+                        wakeTiedTasks(state);
+                case Change.OfCluster _,
                         Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
@@ -159,15 +161,13 @@ public final class Scheduler implements ControlLoop {
             if (index >= 0) {
                 state.sets.removed(index);
                 state.needs.nodeRemoved(index);
-                wakeTasksWithVolumes(state);
+                wakeTiedTasks(state);
             }
         }
     }
 
-    private static void wakeTasksWithVolumes(State state) {
-        state.unassignedTasks
-                .groups()
-                .forEach(group -> group.ready |= group.need.withVolumes != null);
+    private static void wakeTiedTasks(State state) {
+        state.unassignedTasks.groups().forEach(group -> group.ready |= group.need.tied != null);
     }
 
     private void taskChanged(
@@ -242,6 +242,7 @@ public final class Scheduler implements ControlLoop {
         Instant now = clock.instant();
         BitSet improved = state.nodeUsage.takeImproved();
         List<SoftChange> reasons = new ArrayList<>();
+        var places = new GroupPlaces(state.table, state.nodeUsage);
         state.needs.expireFailures(now);
         retry(state, now);
         wake(state, improved, now);
@@ -258,8 +259,8 @@ public final class Scheduler implements ControlLoop {
                 group.explainAt = now.plus(BETWEEN_REASONS);
                 group.unassigned.values().forEach(task -> reason(task, full, now, reasons));
                 state.reasonLog.add(group.need, full, full, now);
-            } else if (group.need.withVolumes != null) {
-                placeWithVolumes(state, group, group.need.withVolumes, now, reasons);
+            } else if (group.need.tied != null) {
+                placeTied(state, places, group, group.need.tied, now, reasons);
                 continue;
             } else if (group.ready && group.need.underWay <= MAX_UNDER_WAY / 2) {
                 group.ready = false;
@@ -273,7 +274,7 @@ public final class Scheduler implements ControlLoop {
             }
         }
         state.assignments.flush();
-        forecast(state, now);
+        forecast(state, places, now);
         if (!reasons.isEmpty()) {
             state.store.soft(reasons);
         }
@@ -318,7 +319,7 @@ public final class Scheduler implements ControlLoop {
         }
     }
 
-    private void forecast(State state, Instant now) {
+    private void forecast(State state, GroupPlaces places, Instant now) {
         var bySpec = new LinkedHashMap<Need.Key, List<Replacements.Question>>();
         for (Replacements.Question question : replacements.questions(MAX_FORECASTS)) {
             Service service = question.replacement().service();
@@ -334,7 +335,7 @@ public final class Scheduler implements ControlLoop {
                 return;
             }
             state.store.read(view -> {
-                new ReplacementForecast(view, state.table, state.needs, need, now)
+                new ReplacementForecast(view, state.table, places, state.needs, need, now)
                         .answer(questions, replacements.of(key.service()).values());
                 return true;
             });
@@ -415,9 +416,14 @@ public final class Scheduler implements ControlLoop {
         group.ready = !group.unassigned.isEmpty();
     }
 
-    /// Each task has its own volumes, so each is placed and explained by itself.
-    private void placeWithVolumes(
-            State state, Group group, ServiceSpec spec, Instant now, List<SoftChange> reasons) {
+    /// Each task has its own volumes and predecessor, so each is placed and explained by itself.
+    private void placeTied(
+            State state,
+            GroupPlaces places,
+            Group group,
+            ServiceSpec spec,
+            Instant now,
+            List<SoftChange> reasons) {
         if (!group.ready && (group.explainAt == null || group.explainAt.isAfter(now))) {
             return;
         }
@@ -430,7 +436,8 @@ public final class Scheduler implements ControlLoop {
         group.ready = false;
         group.nextReason = now.plus(BETWEEN_REASONS);
         var placement =
-                state.store.read(view -> new VolumePlacement(view, state.table, need, spec, now));
+                state.store.read(
+                        view -> new TiedPlacement(view, state.table, places, need, spec, now));
         var unrestricted = new ArrayList<Task>();
         for (Task task : List.copyOf(group.unassigned.values())) {
             if (need.underWay >= MAX_UNDER_WAY) {
@@ -439,12 +446,13 @@ public final class Scheduler implements ControlLoop {
             }
             int intended = intendedNode(state, task, need);
             switch (state.store.read(view -> placement.decide(view, task, intended))) {
-                case VolumePlacement.Decision.Place(int node, var claims) when claims.isEmpty() ->
+                case VolumePlacement.Decision.Place(int node, var claims, var displaced)
+                        when claims.isEmpty() && displaced.isEmpty() ->
                         assign(state, task, need, node);
-                case VolumePlacement.Decision.Place(int node, var claims) -> {
+                case VolumePlacement.Decision.Place(int node, var claims, var displaced) -> {
                     state.unassignedTasks.take(task);
                     state.nodeUsage.place(task, need, node);
-                    state.assignments.addWith(claims, task, state.table.node(node));
+                    state.assignments.addWith(claims, displaced, task, state.table.node(node));
                 }
                 case VolumePlacement.Decision.Wait(var why) ->
                         reason(task, noSuitableNode(why), now, reasons);
@@ -452,6 +460,12 @@ public final class Scheduler implements ControlLoop {
                         assign(state, task, need, intended);
                 case VolumePlacement.Decision.Anywhere _ -> unrestricted.add(task);
             }
+        }
+        if (unrestricted.size() == group.unassigned.size()
+                && !new ServiceVolumes(spec).isClaimable()
+                && small(group)) {
+            placeFew(state, group, now);
+            unrestricted.removeIf(task -> !group.unassigned.containsKey(task.id()));
         }
         if (!unrestricted.isEmpty()) {
             spread(state, group, unrestricted, now, reasons);

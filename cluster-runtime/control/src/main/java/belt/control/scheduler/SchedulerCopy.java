@@ -8,7 +8,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// What the scheduler knows, read anew from the store, for questions that must not disturb it.
-record SchedulerCopy(NodeTable table, Needs needs) {
+record SchedulerCopy(NodeTable table, Needs needs, GroupPlaces groups) {
     static SchedulerCopy of(View view, Instant now) {
         var table = new NodeTable();
         var needs =
@@ -21,7 +21,7 @@ record SchedulerCopy(NodeTable table, Needs needs) {
         for (Task task : view.tasks()) {
             usage.follow(null, task, now);
         }
-        return new SchedulerCopy(table, needs);
+        return new SchedulerCopy(table, needs, new GroupPlaces(table, usage));
     }
 
     /// Of its present spec. Only while the view may be read.

@@ -3,6 +3,7 @@ package belt.control.scheduler;
 import belt.control.volume.VolumeLocations;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.Service;
 import belt.model.ServiceSpec;
@@ -12,6 +13,8 @@ import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.model.placement.Candidate;
+import belt.model.placement.Filter;
+import belt.model.placement.HostGroups;
 import belt.model.placement.Requirements;
 import belt.store.View;
 import java.time.Instant;
@@ -25,12 +28,18 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Decides where the tasks of one spec go because of their volumes. An instance serves one round of the scheduler.
 final class VolumePlacement {
     sealed interface Decision {
         /// @param claims the volumes to claim together with the placement
-        record Place(int node, List<String> claims) implements Decision {}
+        /// @param displaced the numbers of the tasks that have to follow it to the node
+        record Place(int node, List<String> claims, List<Long> displaced) implements Decision {
+            Place(int node, List<String> claims) {
+                this(node, claims, List.of());
+            }
+        }
 
         record Wait(String reason) implements Decision {}
 
@@ -51,7 +60,7 @@ final class VolumePlacement {
         this.need = need;
         this.spec = spec;
         this.now = now;
-        if (!spec.mode().isJob()) {
+        if (!spec.job() || HostGroups.appliesTo(spec)) {
             // After a failed start-first update, the task with the data is not the latest one.
             Comparator<Task> order =
                     Comparator.comparing((Task task) ->
@@ -76,7 +85,7 @@ final class VolumePlacement {
         }
         if (place.claims().isEmpty()) {
             return switch (withoutClaims(view, task)) {
-                case Decision.Place(int node, _) -> new Decision.Place(node, place.volumes());
+                case Decision.Place(int node, _, _) -> new Decision.Place(node, place.volumes());
                 case Decision.Wait wait -> wait;
                 case Decision.Anywhere _ -> firstClaim(view, place.volumes(), preferred);
             };
@@ -85,11 +94,30 @@ final class VolumePlacement {
         int node = table.indexOf(claim.node());
         return node < 0
                 ? new Decision.Wait(ClaimedPlace.text(claim))
-                : onlyOn(node, claim.volume(), place.volumes());
+                : onlyOn(task, node, claim.volume(), place.volumes());
     }
 
-    private Decision onlyOn(int node, String volume, List<String> claims) {
+    @Nullable Task predecessor(Task task) {
+        return predecessors.get(task.slot());
+    }
+
+    /// A paused node keeps the containers of Compose projects, so it accepts the next task of their slots.
+    boolean accepts(Task task, int node) {
+        Task before = predecessor(task);
         return need.fits(table, node)
+                || (HostGroups.appliesTo(spec)
+                        && before != null
+                        && table.indexOf(before.nodeId()) == node
+                        && canStay(node)
+                        && table.node(node).status().state() == NodeState.READY
+                        && Filter.suits(
+                                need.eligibility.requirements,
+                                table.candidate(node).withAvailable(true))
+                        && need.hasRoom(table, node));
+    }
+
+    private Decision onlyOn(Task task, int node, String volume, List<String> claims) {
+        return accepts(task, node)
                 ? new Decision.Place(node, claims)
                 : new Decision.Wait(
                         ClaimedPlace.text(VolumeClaim.of(volume, table.node(node)))
@@ -152,7 +180,7 @@ final class VolumePlacement {
             return new Decision.Anywhere();
         }
         boolean single = spec.replicas() == 1;
-        Task before = predecessors.get(task.slot());
+        Task before = spec.job() ? null : predecessor(task);
         if (before == null) {
             return single ? toOnlyCopy(view, data) : new Decision.Anywhere();
         }
@@ -173,7 +201,7 @@ final class VolumePlacement {
                         || (need.eligibility.has(node)
                                 && need.failures.penalty(node, now) == 0
                                 && (!before.state().terminal() || need.hasRoom(table, node)));
-        return stays ? onlyOn(node, kept.get(), List.of()) : new Decision.Anywhere();
+        return stays ? onlyOn(task, node, kept.get(), List.of()) : new Decision.Anywhere();
     }
 
     /// The spec does not reveal that an external volume is a network file system, but the node's report does.
@@ -199,7 +227,7 @@ final class VolumePlacement {
     }
 
     /// True for a node that is paused, or has not yet reached a new leader.
-    private boolean canStay(int index) {
+    boolean canStay(int index) {
         if (index < 0) {
             return false;
         }

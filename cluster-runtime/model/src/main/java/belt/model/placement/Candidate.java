@@ -28,4 +28,8 @@ public record Candidate(
                 node.usable(),
                 HostFacts.of(node.description()));
     }
+
+    public Candidate withAvailable(boolean other) {
+        return new Candidate(id, hostname, address, role, labels, other, host);
+    }
 }

@@ -20,6 +20,15 @@ public final class Capacity {
         this.host = host;
     }
 
+    Capacity copy() {
+        var copy = new Capacity(host);
+        copy.generic.putAll(generic);
+        copy.ports.putAll(ports);
+        copy.nanoCpus = nanoCpus;
+        copy.memoryBytes = memoryBytes;
+        return copy;
+    }
+
     /// Keeps the reservations.
     public void resize(HostFacts other) {
         host = other;

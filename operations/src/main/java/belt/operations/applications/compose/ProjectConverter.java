@@ -172,15 +172,6 @@ public final class ProjectConverter {
             builds.put(name, ServiceBuild.of(spec, source));
         }
 
-        if (compose.dialect().has(Rule.SINGLE_HOST_WARNINGS)
-                && !spec.global()
-                && spec.container().mounts().stream()
-                        .anyMatch(mount -> mount.source().endsWith("/docker.sock"))) {
-            notices.add(
-                    "service "
-                            + key
-                            + " mounts the Docker socket, which shows only the containers of its own node, under the names of their tasks");
-        }
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);
         for (String member : service.members().keySet()) {
             String place = compose.places().getOrDefault(key + "/" + member, compose.place(key));

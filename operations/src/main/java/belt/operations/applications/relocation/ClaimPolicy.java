@@ -104,6 +104,7 @@ final class ClaimPolicy {
             boolean drained) {
         users.forEach(task -> data.leave(task, node));
         for (String volume : group.volumes()) {
+            claims.reassign(volume, target);
             var mount = new LocalMount("volume", volume);
             group.services().stream()
                     .filter(each -> each.uses(volume))

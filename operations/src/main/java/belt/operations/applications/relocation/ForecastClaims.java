@@ -4,12 +4,16 @@ import belt.client.ClaimSummary;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.placement.HostGroup;
+import belt.model.placement.HostGroups;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The stored claims in a {@link Forecast}, and the services that they bind before and after the change. Not thread-safe.
 final class ForecastClaims {
@@ -19,7 +23,9 @@ final class ForecastClaims {
     private final Map<String, ServiceVolumes> before = new HashMap<>();
 
     private final Map<String, ServiceVolumes> after = new TreeMap<>();
+    private final Map<String, String> reassigned = new HashMap<>();
     private boolean moving;
+    private @Nullable HostGroups hostGroups;
 
     ForecastClaims(List<ClaimSummary> stored, Collection<ServiceSummary> services) {
         stored.forEach(claim -> claims.put(claim.volume(), claim));
@@ -31,6 +37,7 @@ final class ForecastClaims {
     ///
     /// @return the ids of the nodes that have its volumes
     List<String> put(ServiceSpec spec) {
+        hostGroups = null;
         var service = new ServiceVolumes(spec);
         ServiceVolumes former = after.put(service.service(), service);
         if (former != null) {
@@ -49,6 +56,7 @@ final class ForecastClaims {
 
     void removeService(String name) {
         after.remove(name);
+        hostGroups = null;
     }
 
     /// Whether the claimed volumes of drained nodes go along with their tasks.
@@ -72,9 +80,42 @@ final class ForecastClaims {
         return claims.values().stream().filter(claim -> claim.nodeId().equals(node.key())).toList();
     }
 
+    Optional<HostGroup> findHostGroup(String service) {
+        if (hostGroups == null) {
+            hostGroups = new HostGroups(after.values().stream().map(ServiceVolumes::spec));
+        }
+        return hostGroups.find(service);
+    }
+
+    /// The id of the node on which the first replica of a service has a claimed volume.
+    Optional<String> findDataNode(ServiceSpec spec) {
+        return HostGroup.volumesOf(spec).stream()
+                .flatMap(volume -> find(volume).stream())
+                .map(claim -> reassigned.getOrDefault(claim.volume(), claim.nodeId()))
+                .findFirst();
+    }
+
+    /// The claims of services that share a host form one group.
     List<VolumeGroup> groupsOn(PlannedNode node) {
-        return VolumeGroup.partition(
-                on(node).stream().map(ClaimSummary::volume).toList(), after.values());
+        var groups = new LinkedHashMap<List<String>, VolumeGroup>();
+        for (VolumeGroup group :
+                VolumeGroup.partition(
+                        on(node).stream().map(ClaimSummary::volume).toList(), after.values())) {
+            groups.merge(
+                    group.serviceNames().stream()
+                            .flatMap(name -> findHostGroup(name).stream())
+                            .findFirst()
+                            .map(HostGroup::volumes)
+                            .orElse(group.volumes()),
+                    group,
+                    VolumeGroup::plus);
+        }
+        return List.copyOf(groups.values());
+    }
+
+    /// Records that a claim goes to another node.
+    void reassign(String volume, PlannedNode target) {
+        reassigned.put(volume, target.key());
     }
 
     /// Whether a task has a volume that is claimed on a node.

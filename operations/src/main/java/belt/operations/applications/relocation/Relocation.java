@@ -35,6 +35,9 @@ public record Relocation(
     /// Why a task that stays with its volumes has no other place.
     static final String CLAIMED = "its volumes are claimed there";
 
+    /// The same for a task that stays with the volumes of other services.
+    static final String SHARES_HOST = "it shares its host with a service that has claimed volumes";
+
     /// The same when the node comes back before the command ends.
     static final String WAITS = "stops, and starts again when the node is back";
 
@@ -138,7 +141,7 @@ public record Relocation(
 
         /// Whether they could go if their volumes did.
         public boolean claimed() {
-            return reason.equals(CLAIMED);
+            return reason.equals(CLAIMED) || reason.equals(SHARES_HOST);
         }
 
         /// The fact, for a message.

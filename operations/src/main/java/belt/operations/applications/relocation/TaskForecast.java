@@ -2,16 +2,20 @@ package belt.operations.applications.relocation;
 
 import belt.model.Availability;
 import belt.model.placement.Filter;
+import belt.model.placement.HostGroup;
 import belt.model.route.ProxyLabels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Finds new nodes for the tasks that a {@link Forecast} evicts, and collects those that have none.
 final class TaskForecast {
@@ -52,6 +56,7 @@ final class TaskForecast {
 
     /// @param temporary whether the node becomes active again before the command ends
     void evict(PlannedNode node, PlannedNodes.Step step, boolean temporary) {
+        var homes = new HashMap<HostGroup, Optional<HostGroup.Host>>();
         for (var entry : evicted(node, step).entrySet()) {
             PlannedService service = entry.getKey();
             Deque<PlacedTask> own = entry.getValue();
@@ -63,6 +68,11 @@ final class TaskForecast {
             if (!bound.isEmpty()) {
                 strand(service, bound, node, whyBound(service, node, step.open(), temporary));
                 own.removeAll(bound);
+            }
+            HostGroup group = claims.findHostGroup(service.name()).orElse(null);
+            if (group != null && !service.neverRestarts()) {
+                homes.computeIfAbsent(group, _ -> findHome(group, node, step))
+                        .ifPresent(home -> follow(service, own, home, node, step, temporary));
             }
             // a task that waits goes to whichever node has room first
             if (step.returning().stream()
@@ -81,6 +91,65 @@ final class TaskForecast {
                         reason.isEmpty() ? exclusion(service, step.open()) : reason);
             }
         }
+    }
+
+    /// The node that the scheduler will choose for a group when a node loses its tasks.
+    private Optional<HostGroup.Host> findHome(
+            HostGroup group, PlannedNode from, PlannedNodes.Step step) {
+        var members = new ArrayList<HostGroup.Member>();
+        List<String> names = group.names();
+        for (PlannedService service : workload.services()) {
+            if (names.contains(service.name())) {
+                String node =
+                        tasks.findFirst(service.id())
+                                .flatMap(tasks::findNode)
+                                .filter(key -> !step.drained().contains(key))
+                                .orElse(null);
+                String dataNode =
+                        claims.findDataNode(service.spec())
+                                .filter(key -> !claims.moving() || !key.equals(from.key()))
+                                .orElse(null);
+                members.add(
+                        HostGroup.Member.of(service.id(), service.spec(), dataNode, node, node));
+            }
+        }
+        Set<String> open = step.open().stream().map(PlannedNode::key).collect(Collectors.toSet());
+        return HostGroup.choose(
+                members,
+                step.remaining().stream()
+                        .map(node -> workload.host(node, open.contains(node.key())))
+                        .toList());
+    }
+
+    /// Takes a service's first replica out of the evicted tasks, and moves it to the node of its group or has it wait for that node.
+    private void follow(
+            PlannedService service,
+            Deque<PlacedTask> evicted,
+            HostGroup.Host home,
+            PlannedNode from,
+            PlannedNodes.Step step,
+            boolean temporary) {
+        PlacedTask first = tasks.findFirst(service.id()).orElse(null);
+        if (first == null
+                || !service.requirements().permits(home.candidate())
+                || !evicted.remove(first)) {
+            return;
+        }
+        Optional<PlannedNode> to =
+                step.open().stream().filter(node -> node.key().equals(home.key())).findFirst();
+        if (to.isEmpty()) {
+            strand(
+                    service,
+                    List.of(first),
+                    from,
+                    temporary ? Relocation.WAITS : Relocation.SHARES_HOST);
+            return;
+        }
+        data.leave(first, from);
+        workload.findObstacle(service, to.get())
+                .ifPresentOrElse(
+                        reason -> strand(service, List.of(first), from, reason),
+                        () -> tasks.move(first, from.key(), home.key()));
     }
 
     /// The tasks that need another node, the largest first. Those of global services only end.

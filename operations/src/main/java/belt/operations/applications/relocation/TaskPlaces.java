@@ -6,11 +6,13 @@ import belt.model.TaskState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -84,6 +86,24 @@ final class TaskPlaces {
     private Map<String, Long> count(String node, Predicate<TaskGroup.Key> wanted) {
         return select(node, wanted.and(TaskGroup.Key::live)).stream()
                 .collect(Collectors.groupingBy(PlacedTask::serviceId, Collectors.counting()));
+    }
+
+    /// The live task in a service's lowest slot.
+    Optional<PlacedTask> findFirst(String service) {
+        read("service", List.of(service));
+        return byNode.keySet().stream()
+                .flatMap(node ->
+                        select(node, key -> key.live() && key.serviceId().equals(service)).stream())
+                .min(Comparator.comparingLong(PlacedTask::slot));
+    }
+
+    /// The key of the node on which a task is in this forecast.
+    Optional<String> findNode(PlacedTask task) {
+        return byNode.entrySet().stream()
+                .filter(each ->
+                        each.getValue().getOrDefault(task.group(), new BitSet(0)).get(task.index()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /// The tasks of a service that have no node yet.

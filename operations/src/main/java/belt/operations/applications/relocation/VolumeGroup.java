@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Claimed volumes that must be on the same node because services connect them, and those services.
 public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
@@ -53,6 +54,12 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
             }
         }
         return new VolumeGroup(volumes.stream().sorted().toList(), List.copyOf(users));
+    }
+
+    VolumeGroup plus(VolumeGroup other) {
+        return new VolumeGroup(
+                Stream.concat(volumes.stream(), other.volumes.stream()).sorted().toList(),
+                Stream.concat(services.stream(), other.services.stream()).toList());
     }
 
     public List<String> serviceNames() {

@@ -7,6 +7,7 @@ import belt.model.placement.Candidate;
 import belt.model.placement.Capacity;
 import belt.model.placement.Demand;
 import belt.model.placement.Filter;
+import belt.model.placement.HostGroup;
 import belt.model.placement.Requirements;
 import java.util.Collection;
 import java.util.HashMap;
@@ -79,6 +80,14 @@ final class Workload {
                 .forEach((id, count) ->
                         find(id).ifPresent(each -> capacity.reserve(each.demand(), count)));
         return capacity;
+    }
+
+    HostGroup.Host host(PlannedNode node, boolean available) {
+        return new HostGroup.Host(
+                node.key(),
+                node.candidate().withAvailable(available),
+                () -> capacity(node),
+                tasks.live(node.key()).size());
     }
 
     /// The first filter that a node fails regardless of its tasks.

@@ -16,8 +16,9 @@ record ClaimChanges(ClusterClient manager) {
     /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them, or another node than
     /// the one whose path they already use.
     ///
+    /// @param shared the node that its services share with others
     /// @return whether a claim was stored
-    boolean reserve(ClaimStep.Claim step) {
+    boolean reserve(ClaimStep.Claim step, Optional<NodeSummary> shared) {
         VolumeGroup group = step.group();
         boolean nodePath = ProjectMount.isNodePath(step.volume());
         if (ServiceVolumes.isPerSlot(step.volume()) || !(nodePath || group.dependsOnOrder())) {
@@ -45,6 +46,7 @@ record ClaimChanges(ClusterClient manager) {
                         .flatMap(volume -> state.holders(volume).stream())
                         .findFirst()
                         .map(PlannedNode::present)
+                        .or(() -> shared)
                         .or(() -> group.findNode(manager));
         if (node.isEmpty()) {
             return false;

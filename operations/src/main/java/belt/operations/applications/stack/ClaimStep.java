@@ -1,11 +1,14 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClaimSummary;
+import belt.client.NodeSummary;
+import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.Optional;
 
 /// Steps that concern the claims of a stack's volumes.
 public sealed interface ClaimStep extends StackStep {
@@ -18,8 +21,12 @@ public sealed interface ClaimStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
+            Optional<NodeSummary> shared = Optional.empty();
+            for (ServiceVolumes service : group.services()) {
+                shared = shared.isPresent() ? shared : run.findFirstNode(service.spec());
+            }
             var claims = new ClaimChanges(run.manager());
-            if (claims.reserve(this)) {
+            if (claims.reserve(this, shared)) {
                 run.onFailure(() -> claims.release(volume));
             }
         }

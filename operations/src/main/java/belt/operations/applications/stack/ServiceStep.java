@@ -58,10 +58,15 @@ public sealed interface ServiceStep extends StackStep {
         @Override
         public void execute(StackRun run) throws InterruptedException {
             ClusterClient manager = run.manager();
+            ServiceSpec placed =
+                    run.findFirstNode(spec)
+                            .map(node ->
+                                    spec.withSettings(spec.settings().withFirstNode(node.id())))
+                            .orElse(spec);
             String id =
                     manager.services()
                             .create(
-                                    ResourceKind.withFileIds(manager, run.complete(spec, "")),
+                                    ResourceKind.withFileIds(manager, run.complete(placed, "")),
                                     run.login(spec));
             run.onFailure(() -> manager.services().remove(id));
         }

@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.core.BeltException;
@@ -9,6 +10,7 @@ import belt.core.StopRequest;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.model.placement.HostGroups;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.bind.BindImage;
@@ -60,6 +62,7 @@ public final class StackRun {
     private StackPlan current = new StackPlan("", List.of());
     private @Nullable DataChanges dataChanges;
     private @Nullable ReleaseRecorder releases;
+    private @Nullable FirstNodes firstNodes;
 
     public StackRun(
             Apis apis,
@@ -87,6 +90,7 @@ public final class StackRun {
 
     void begin(StackPlan plan) {
         current = plan;
+        firstNodes = null;
 
         releases = new ReleaseRecorder(out, plan);
     }
@@ -267,6 +271,24 @@ public final class StackRun {
     private ServiceSpec withDigest(ServiceSpec spec, String currentImage) {
         PinnedImage image = pinned.get(spec.image());
         return image == null ? spec : image.applyTo(spec, currentImage);
+    }
+
+    /// The node on which a new service starts because it shares a host with others.
+    Optional<NodeSummary> findFirstNode(ServiceSpec spec) throws InterruptedException {
+        if (!HostGroups.appliesTo(spec)) {
+            return Optional.empty();
+        }
+        if (firstNodes == null) {
+            firstNodes =
+                    new FirstNodes(
+                            manager(),
+                            current.steps().stream()
+                                    .flatMap(step -> step.deployed().stream())
+                                    .map(each -> complete(each, ""))
+                                    .toList(),
+                            out);
+        }
+        return firstNodes.find(spec.name());
     }
 
     Secret login(ServiceSpec spec) throws InterruptedException {

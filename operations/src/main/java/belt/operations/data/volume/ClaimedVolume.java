@@ -11,10 +11,13 @@ import belt.core.Nearest;
 import belt.model.Mount;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.placement.HostGroup;
+import belt.model.placement.HostGroups;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,8 +25,12 @@ import java.util.stream.Stream;
 ///
 /// @param node empty if it has left the cluster
 /// @param services those whose tasks stay with the volume
+/// @param companions the other services that share a host with these, and follow the volume to another node
 public record ClaimedVolume(
-        ClaimSummary claim, Optional<NodeSummary> node, List<ServiceSummary> services) {
+        ClaimSummary claim,
+        Optional<NodeSummary> node,
+        List<ServiceSummary> services,
+        List<ServiceSummary> companions) {
     public static List<ClaimedVolume> list(ClusterClient manager) {
         List<ClaimSummary> claims = manager.volumes().claims();
         if (claims.isEmpty()) {
@@ -33,12 +40,37 @@ public record ClaimedVolume(
                 manager.nodes().list().stream()
                         .collect(Collectors.toMap(NodeSummary::id, node -> node));
         List<ServiceSummary> claiming = manager.services().list();
+        var groups = new HostGroups(claiming.stream().map(ServiceSummary::spec));
         return claims.stream()
                 .map(claim ->
                         new ClaimedVolume(
                                 claim,
                                 Optional.ofNullable(nodes.get(claim.nodeId())),
-                                claiming.stream().filter(claim::holds).toList()))
+                                claiming.stream().filter(claim::holds).toList(),
+                                companions(claim, claims, claiming, groups)))
+                .toList();
+    }
+
+    private static List<ServiceSummary> companions(
+            ClaimSummary claim,
+            List<ClaimSummary> claims,
+            List<ServiceSummary> services,
+            HostGroups groups) {
+        Set<String> names =
+                services.stream()
+                        .filter(claim::holds)
+                        .flatMap(each -> groups.find(each.name()).stream())
+                        .filter(group -> group.volumes().contains(claim.volume()))
+                        .flatMap(group -> group.names().stream())
+                        .collect(Collectors.toSet());
+        return services.stream()
+                .filter(each -> names.contains(each.name()) && !claim.holds(each))
+                .filter(each ->
+                        claims.stream()
+                                .noneMatch(other ->
+                                        !other.nodeId().equals(claim.nodeId())
+                                                && HostGroup.volumesOf(each.spec())
+                                                        .contains(other.volume())))
                 .toList();
     }
 
@@ -48,7 +80,8 @@ public record ClaimedVolume(
         return new ClaimedVolume(
                 claim,
                 Optional.of(node),
-                manager.services().list().stream().filter(claim::holds).toList());
+                manager.services().list().stream().filter(claim::holds).toList(),
+                List.of());
     }
 
     /// The volumes that a service's task in a slot mounts or claims.

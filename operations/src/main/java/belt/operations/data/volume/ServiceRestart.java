@@ -1,6 +1,7 @@
 package belt.operations.data.volume;
 
 import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.model.TaskState;
@@ -27,6 +28,19 @@ public record ServiceRestart(
                         .start(() -> watchStart(services, group, target, startedAtNanos));
         try {
             convergence.await(services, Progress.NONE, false);
+            List<String> companions =
+                    group.stream()
+                            .filter(each ->
+                                    !each.claim().nodeId().equals(target.id()) && each.reachable())
+                            .flatMap(each -> each.companions().stream())
+                            .filter(each -> !each.isJob() && each.running() > 0)
+                            .map(ServiceSummary::name)
+                            .filter(name -> !services.contains(name))
+                            .distinct()
+                            .toList();
+            if (!companions.isEmpty()) {
+                convergence.await(companions, Progress.NONE, false);
+            }
         } finally {
             watcher.interrupt();
         }

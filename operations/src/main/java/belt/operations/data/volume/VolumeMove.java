@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.RestartCondition;
+import belt.model.placement.HostGroup;
 import belt.operations.applications.relocation.LocalMount;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
@@ -16,9 +17,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A volume and the node that is to have it. Changes nothing.
 ///
@@ -42,14 +45,24 @@ public record VolumeMove(ClaimedVolume volume, String to) {
     }
 
     /// The volumes that go together with one: a task runs on one node, so all of its volumes have to be there.
+    public static List<ClaimedVolume> ofSameTasks(List<ClaimedVolume> all, ClaimedVolume one) {
+        return connected(all, one, false);
+    }
+
+    /// The volumes that are copied together with one: those of its tasks, and of the services that share a host with them.
     public static List<ClaimedVolume> together(List<ClaimedVolume> all, ClaimedVolume one) {
+        return connected(all, one, true);
+    }
+
+    private static List<ClaimedVolume> connected(
+            List<ClaimedVolume> all, ClaimedVolume one, boolean byHost) {
         var group = new ArrayList<>(List.of(one));
         for (int i = 0; i < group.size(); i++) {
             ClaimedVolume known = group.get(i);
             for (ClaimedVolume other : all) {
                 if (!group.contains(other)
                         && other.claim().nodeId().equals(known.claim().nodeId())
-                        && shareTask(known, other)) {
+                        && (shareTask(known, other) || (byHost && shareHost(known, other)))) {
                     group.add(other);
                 }
             }
@@ -75,6 +88,11 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                                 + String.join(", ", left)
                                 + " would stay behind on "
                                 + group.getFirst().claim().hostname());
+    }
+
+    private static boolean shareHost(ClaimedVolume one, ClaimedVolume other) {
+        return one.companions().stream()
+                .anyMatch(each -> HostGroup.volumesOf(each.spec()).contains(other.name()));
     }
 
     private static boolean shareTask(ClaimedVolume one, ClaimedVolume other) {
@@ -188,7 +206,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                                     : " is " + node.stateText()));
         }
         return volumes.stream()
-                .flatMap(each -> each.services().stream())
+                .flatMap(each -> Stream.concat(each.services().stream(), followers(manager, each)))
                 .distinct()
                 .flatMap(service ->
                         manager.services().placement(service).stream()
@@ -204,5 +222,19 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                                                 + ": "
                                                 + obstacle.evidence()))
                 .findFirst();
+    }
+
+    /// The companions that run on the volume's node.
+    private static Stream<ServiceSummary> followers(ClusterClient manager, ClaimedVolume volume) {
+        if (volume.companions().isEmpty() || !volume.reachable()) {
+            return Stream.empty();
+        }
+        Set<String> there =
+                manager.tasks().groups(Map.of("node", List.of(volume.claim().nodeId()))).stream()
+                        .filter(each -> each.key().live())
+                        .map(each -> each.key().serviceId())
+                        .collect(Collectors.toSet());
+        return volume.companions().stream()
+                .filter(each -> each.spec().replicas() == 1 && there.contains(each.id()));
     }
 }

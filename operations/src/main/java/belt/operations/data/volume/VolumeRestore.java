@@ -75,7 +75,7 @@ public final class VolumeRestore {
         this.volume =
                 findClaimed(job.volume())
                         .orElseGet(() -> ClaimedVolume.unclaimed(manager, job.volume(), target));
-        this.group = VolumeMove.together(claimed, volume);
+        this.group = VolumeMove.ofSameTasks(claimed, volume);
         if (changesNode()) {
             VolumeMove.requireFit(manager, group, target);
         }

@@ -1,0 +1,102 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.TaskSummary;
+import belt.daemon.testkit.Await;
+import belt.model.Availability;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Projects that were written for one host, on two nodes in this process.
+class ComposeHostTest {
+    private static final String SOCKET = "volumes: ['/var/run/docker.sock:/var/run/docker.sock']";
+    @TempDir private Path root;
+    private ServedWorld world;
+    private BeltRun run;
+    private ClusterClient api;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(root, 2);
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "60s");
+        run.env.put("COMPOSE_PROJECT_NAME", "shop");
+        api = world.served().nodes().api();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void up(String file) throws IOException {
+        Files.writeString(root.resolve("compose.yaml"), file.replace("SOCKET", SOCKET));
+        run.belt(0, "compose", "up", "-d");
+    }
+
+    private List<String> runningOn() {
+        return api.tasks().list(Map.of()).stream()
+                .filter(TaskSummary::running)
+                .map(TaskSummary::nodeId)
+                .toList();
+    }
+
+    @Test
+    void dataStartsOnTheNodeOfAProxyThatIsCreatedLater() throws IOException {
+        up(
+                """
+                volumes: {rows: {}, pages: {}}
+                services:
+                  db: {image: hello, volumes: ['rows:/rows']}
+                  site: {image: hello, volumes: ['pages:/pages'], depends_on: [db]}
+                  cache: {image: hello}
+                  proxy: {image: hello, SOCKET, depends_on: [site, cache], deploy: {placement: {constraints: [node.hostname==node1]}}}
+                """);
+        NodeSummary node = api.nodes().require("node1");
+        assertThat(api.tasks().list(Map.of()))
+                .extracting(TaskSummary::nodeId)
+                .hasSize(4)
+                .containsOnly(node.id());
+        assertThat(Forecast.of(api).drain(List.of(node)).result().stranded())
+                .hasSize(4)
+                .allMatch(Relocation.Stranded::claimed);
+        run.belt(10, "volume", "move", "--dry-run", "shop_rows", "node2");
+        assertThat(run.err).contains("shop_proxy cannot run on node2");
+        api.services()
+                .change(
+                        api.services().require("shop_proxy").id(),
+                        spec -> spec.withConstraints(List.of()));
+        run.belt(0, "volume", "move", "--dry-run", "shop_rows", "node2");
+        assertThat(run.out).contains("shop_rows", "shop_pages");
+    }
+
+    @Test
+    void aDrainMovesAGroupAsForecast() throws IOException {
+        up(
+                """
+                services:
+                  app: {image: hello, ports: ['127.0.0.1:8081:80']}
+                  proxy: {image: hello, network_mode: host, depends_on: [app]}
+                """);
+        NodeSummary node = api.nodes().require(runningOn().getFirst());
+        assertThat(runningOn()).containsExactly(node.id(), node.id());
+        assertThat(Forecast.of(api).drain(List.of(node)).result().stranded()).isEmpty();
+        api.nodes().change(node.id(), spec -> spec.withAvailability(Availability.DRAIN));
+        Await.until(
+                "both have moved",
+                this::runningOn,
+                nodes -> nodes.size() == 2 && !nodes.contains(node.id()));
+    }
+}
