@@ -19,11 +19,15 @@ public final class ContainerReuse {
                 && !TaskOption.CLIENT_START.isSet(spec.container());
     }
 
-    /// Whether a container that was created from the earlier spec can run a task of the later one.
+    /// Whether a container that was created from the earlier spec can run a task of the later one. Bind mounts get their files at each start.
     public static boolean isSameDefinition(ServiceSpec earlier, ServiceSpec later) {
         return appliesTo(later)
                 && earlier.ports().equals(later.ports())
-                && earlier.task().withPlacement(later.task().placement()).equals(later.task());
+                && earlier.changeContainer(container ->
+                                container.projectMounts(later.container().projectMounts()))
+                        .task()
+                        .withPlacement(later.task().placement())
+                        .equals(later.task());
     }
 
     /// The task that has a slot's current container. A container that the slot has left is never used again, because its files may no longer

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ public final class ProjectFiles {
                     Path data = fill(mount, volume -> volume.seed(files, user));
                     mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
                 } else {
-                    mounts.add(mount.withSource(unpack(files.image()).toString()));
+                    mounts.add(mount.withSource(readOnlySource(files, user).toString()));
                 }
             } catch (IOException | InvalidPathException e) {
                 throw failure(mount, e);
@@ -160,6 +161,52 @@ public final class ProjectFiles {
         return source;
     }
 
+    /// Whether an existing container can be given the spec's read-only files. Version 0.3.0 mounted them without a link, and a mount point
+    /// cannot change between file and directory.
+    public boolean canUpdate(ContainerSpec spec, FileUser user) throws InterruptedException {
+        for (Mount mount : spec.mounts()) {
+            Optional<ProjectMount> files = find(spec, mount);
+            if (files.isPresent() && !mount.isNamedVolume()) {
+                try {
+                    Path content = unpack(files.get().image());
+                    Path link = link(files.get(), user);
+                    Set<String> mounted = engine.volumes().bindSources();
+                    boolean usable =
+                            mounted.contains(link.toString())
+                                    ? Files.isDirectory(link) == Files.isDirectory(content)
+                                    : mounted.contains(content.toString());
+                    if (!usable) {
+                        return false;
+                    }
+                } catch (IOException e) {
+                    throw failure(mount, e);
+                }
+            }
+        }
+        return true;
+    }
+
+    /// The engine resolves a source at each start, so a link lets the same container start with a new version.
+    private Path readOnlySource(ProjectMount files, FileUser user)
+            throws IOException, InterruptedException {
+        Path content = unpack(files.image());
+        if (user.container().isEmpty()) {
+            return content;
+        }
+        Path link = link(files, user);
+        return locks.with(
+                link.toString(),
+                () -> {
+                    lastUsed.put(link, clock.instant());
+                    Files.deleteIfExists(link);
+                    return Files.createSymbolicLink(link, content);
+                });
+    }
+
+    private Path link(ProjectMount files, FileUser user) {
+        return directory.resolve(user.container() + "-" + Sha256.ofText(files.source()));
+    }
+
     private Path unpack(String image) throws IOException, InterruptedException {
         Path version = directory.resolve(Sha256.ofText(image));
         Path content = version.resolve(ProjectMount.CONTENT);
@@ -181,7 +228,7 @@ public final class ProjectFiles {
                 });
     }
 
-    /// Deletes the unpacked versions that no container mounts. They can be unpacked again from their images.
+    /// Deletes the unpacked versions and links that no container mounts. They can be unpacked again from their images.
     public void collect() throws IOException, InterruptedException {
         if (Files.notExists(directory)) {
             return;
@@ -190,12 +237,20 @@ public final class ProjectFiles {
         try (Stream<Path> versions = Files.list(directory)) {
             idle = versions.filter(this::isIdle).toList();
         }
-        Set<String> mounted = idle.isEmpty() ? Set.of() : engine.volumes().bindSources();
+        var mounted = new HashSet<String>();
+        for (String source : idle.isEmpty() ? Set.<String>of() : engine.volumes().bindSources()) {
+            mounted.add(source);
+            if (source.startsWith(directory + "/") && Files.isSymbolicLink(Path.of(source))) {
+                mounted.add(Files.readSymbolicLink(Path.of(source)).toString());
+            }
+        }
         for (Path version : idle) {
             locks.with(
                     version.toString(),
                     () -> {
-                        if (mounted.contains(version.resolve(ProjectMount.CONTENT).toString())) {
+                        if (mounted.contains(version.toString())
+                                || mounted.contains(
+                                        version.resolve(ProjectMount.CONTENT).toString())) {
                             lastUsed.put(version, clock.instant());
                         } else if (isIdle(version)) {
                             // renamed first, so that a partly deleted version is never mounted

@@ -113,7 +113,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     @Override
     public Observation prepare() throws InterruptedException {
         Optional<ContainerState> inherited = findInherited();
-        if (inherited.isPresent()) {
+        if (inherited.isPresent()
+                && (projectFiles == null
+                        || projectFiles.canUpdate(
+                                work.spec().container(),
+                                FileUser.of(work, TaskLabels.creator(inherited.get()))))) {
             return takeOver(inherited.get());
         }
         Observation created = create();
@@ -189,7 +193,9 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         ContainerSpec filled = new TaskTemplate(work).filledSpec();
         if (projectFiles != null) {
             filled =
-                    filled.change().mounts(projectFiles.prepare(filled, FileUser.of(work))).build();
+                    filled.change()
+                            .mounts(projectFiles.prepare(filled, FileUser.of(work, creator)))
+                            .build();
         }
         return plan.container(
                 filled.change().image(images.engineName(filled.image())).build(), files, places);
@@ -277,7 +283,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private void prepareStart(String id) throws InterruptedException {
         files(); // the files are gone if the machine rebooted after the container was created
         if (projectFiles != null) {
-            projectFiles.update(work.spec().container(), FileUser.of(work));
+            projectFiles.update(work.spec().container(), FileUser.of(work, creator));
         }
         writeNameFiles(id);
         hostPorts(); // a port in use fails the task before it runs

@@ -99,6 +99,40 @@ class ProjectFilesIT {
     }
 
     @Test
+    void theSameContainerStartsWithNewReadOnlyFiles() throws Exception {
+        var user = new FileUser("web", 1, false, "task");
+        ContainerSpec first =
+                ContainerSpec.builder()
+                        .image("busybox:local")
+                        .args(List.of("cat", "/conf"))
+                        .mounts(List.of(Mount.of("bind", "./conf", "/conf", true)))
+                        .projectMounts(
+                                List.of(new ProjectMount("./conf", layers.add("=one"), false)))
+                        .build();
+        ContainerSpec second =
+                first.change()
+                        .projectMounts(
+                                List.of(new ProjectMount("./conf", layers.add("=two"), false)))
+                        .build();
+        docker.engine.create(
+                new NewContainer(
+                        "kept",
+                        first.change().mounts(restartedAgent().prepare(first, user)).build(),
+                        Map.of(),
+                        Resources.NONE,
+                        null,
+                        List.of(),
+                        "none"));
+        assertThat(docker.docker("start", "-a", "kept")).startsWith("one");
+
+        assertThat(restartedAgent().canUpdate(second, user)).isTrue();
+        restartedAgent().prepare(second, user);
+        restartedAgent().collect();
+        assertThat(docker.docker("start", "-a", "kept")).startsWith("two");
+        docker.docker("rm", "kept");
+    }
+
+    @Test
     void sharesNestedDataAndUpdatesASingleFile() throws Exception {
         var data = new ProjectMount("data", "", true);
         Mount file = volume("file", "content", "/app.conf");

@@ -1,6 +1,7 @@
 package belt.control.dispatcher;
 
 import belt.api.TaskMessage;
+import belt.control.volume.BindVolumes;
 import belt.model.Cluster;
 import belt.model.ContainerReuse;
 import belt.model.LogDriver;
@@ -90,9 +91,11 @@ final class Session {
         }
         ServiceSpec spec =
                 withClusterDefaults(
-                        view.service(task.serviceId())
-                                .map(service -> stored.withLoginOf(service.spec()))
-                                .orElse(stored),
+                        BindVolumes.withoutUsedSeeds(
+                                view,
+                                view.service(task.serviceId())
+                                        .map(service -> stored.withLoginOf(service.spec()))
+                                        .orElse(stored)),
                         view.cluster());
         // credentials and the cluster's defaults change without a new version
         if (!spec.equals(sentSpecs.put(new SpecKey(task.serviceId(), task.specVersion()), spec))) {

@@ -1,5 +1,6 @@
 package belt.control.image;
 
+import belt.control.volume.BindVolumes;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.Service;
@@ -39,13 +40,13 @@ final class ImageCatalog {
         holders.forEach(
                 holder -> holder.held().forEach(image -> add(image, holder.isManager(view))));
         for (Service service : view.services()) {
-            use(service.spec());
-            use(service.previousSpec());
+            use(view, service.spec());
+            use(view, service.previousSpec());
         }
         view.resources(StackReleases.KIND).stream()
                 .map(StackReleases.KIND::decode)
                 .flatMap(StackReleases::specs)
-                .forEach(this::use);
+                .forEach(spec -> use(view, spec));
     }
 
     private void add(ImageSummary image, boolean believed) {
@@ -64,9 +65,12 @@ final class ImageCatalog {
         return other.tag().given().isAfter(one.tag().given()) ? other : one;
     }
 
-    private void use(@Nullable ServiceSpec spec) {
+    private void use(View view, @Nullable ServiceSpec spec) {
         if (spec != null) {
-            spec.container().images().forEach(reference -> useImage(spec, reference));
+            BindVolumes.withoutUsedSeeds(view, spec)
+                    .container()
+                    .images()
+                    .forEach(reference -> useImage(spec, reference));
         }
     }
 

@@ -8,6 +8,7 @@ import belt.model.ImageSummary;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
+import belt.model.ProjectMount;
 import belt.model.PullLogin;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
@@ -120,7 +121,10 @@ final class ImageRouting {
             return;
         }
         List<String> files =
-                spec.container().images().filter(each -> !each.equals(spec.image())).toList();
+                spec.container().projectMounts().stream()
+                        .filter(mount -> !mount.seedOnly() && !mount.image().isEmpty())
+                        .map(ProjectMount::image)
+                        .toList();
         holder.order(
                 number ->
                         new ImageMessage.PrepareImages(

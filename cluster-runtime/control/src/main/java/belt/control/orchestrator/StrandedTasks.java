@@ -1,6 +1,7 @@
 package belt.control.orchestrator;
 
 import belt.control.slot.OrchestratorState;
+import belt.control.volume.BindVolumes;
 import belt.model.Availability;
 import belt.model.ClusterRestore;
 import belt.model.Node;
@@ -82,8 +83,11 @@ final class StrandedTasks {
         var volumes = new ServiceVolumes(service.spec());
         List<String> names = volumes.isClaimable() ? volumes.usedIn(task.slot()) : List.of();
         List<VolumeClaim> claims =
-                store.read(
-                        view -> names.stream().flatMap(name -> view.claim(name).stream()).toList());
+                store.read(view ->
+                        names.stream()
+                                .flatMap(name -> view.claim(name).stream())
+                                .filter(claim -> !BindVolumes.isAbandoned(view, claim))
+                                .toList());
         return claims.isEmpty()
                 ? !movable.computeIfAbsent(service.id(), _ -> isMovable(service))
                         || isHeldByGroup(service.spec(), node)
@@ -101,6 +105,7 @@ final class StrandedTasks {
                                 .find(spec.name()).stream()
                                         .flatMap(group -> group.volumes().stream())
                                         .flatMap(volume -> view.claim(volume).stream())
+                                        .filter(claim -> !BindVolumes.isAbandoned(view, claim))
                                         .toList());
         return !claims.isEmpty()
                 && claims.stream().allMatch(claim -> claim.node().equals(node.id()));

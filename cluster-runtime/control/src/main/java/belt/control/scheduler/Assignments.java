@@ -45,10 +45,9 @@ final class Assignments {
     }
 
     /// Proposes a placement together with its claims, and stops the tasks that have to follow it: all is stored, or nothing.
-    void addWith(List<String> volumes, List<Long> displaced, Task task, Node node) {
+    void addWith(List<Action> claims, List<Long> displaced, Task task, Node node) {
         placements.increment();
-        var actions = new ArrayList<Action>();
-        volumes.forEach(volume -> actions.add(new Action.ClaimVolume(volume, node.id())));
+        var actions = new ArrayList<>(claims);
         actions.add(
                 new Action.AssignTasks(
                         task.serviceId(),

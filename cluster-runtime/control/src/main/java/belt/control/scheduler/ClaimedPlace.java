@@ -1,5 +1,6 @@
 package belt.control.scheduler;
 
+import belt.control.volume.BindVolumes;
 import belt.control.volume.VolumeLocations;
 import belt.model.Node;
 import belt.model.ServiceSpec;
@@ -28,7 +29,7 @@ record ClaimedPlace(List<String> volumes, List<VolumeClaim> claims, String obsta
         var claims = new ArrayList<VolumeClaim>();
         for (String volume : volumes) {
             Optional<VolumeClaim> stored = view.claim(volume);
-            stored.ifPresent(claims::add);
+            stored.filter(claim -> !BindVolumes.isAbandoned(view, claim)).ifPresent(claims::add);
             List<Node> holders =
                     stored.isPresent() ? List.of() : VolumeLocations.holders(view, volume);
             if (holders.size() > 1) {

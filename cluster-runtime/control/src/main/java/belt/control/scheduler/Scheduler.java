@@ -4,6 +4,7 @@ import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
 import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
+import belt.control.volume.BindVolumes;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
@@ -452,7 +453,13 @@ public final class Scheduler implements ControlLoop {
                 case VolumePlacement.Decision.Place(int node, var claims, var displaced) -> {
                     state.unassignedTasks.take(task);
                     state.nodeUsage.place(task, need, node);
-                    state.assignments.addWith(claims, displaced, task, state.table.node(node));
+                    Node target = state.table.node(node);
+                    var actions =
+                            state.store.read(view ->
+                                    claims.stream()
+                                            .map(volume -> BindVolumes.claim(view, volume, target))
+                                            .toList());
+                    state.assignments.addWith(actions, displaced, task, target);
                 }
                 case VolumePlacement.Decision.Wait(var why) ->
                         reason(task, noSuitableNode(why), now, reasons);

@@ -8,14 +8,17 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ServiceOps;
+import belt.control.volume.BindVolumes;
 import belt.control.volume.VolumeReports;
 import belt.core.ClaimLabel;
 import belt.model.Availability;
+import belt.model.BindStatus;
 import belt.model.ClaimChange;
 import belt.model.ContainerStatus;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -110,6 +113,69 @@ class VolumePlacementTest {
         }
         cluster.down(home.getFirst());
         assertThat(places(db)).hasSize(1).isNotEqualTo(home);
+    }
+
+    private static LocalVolume bind(boolean seedOnly, boolean unchanged) {
+        return new LocalVolume(
+                "data",
+                false,
+                null,
+                false,
+                List.of(),
+                new BindStatus(seedOnly, unchanged, true, List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBoundFileFailsOverOnlyIfNoContainerChangedIt(boolean unchanged) {
+        ServiceId web = services.create(spec("web", CLAIM));
+        NodeId home = places(web).getFirst();
+        report(home, bind(false, unchanged));
+        cluster.down(home);
+
+        assertThat(places(web)).containsExactly(claim().orElseThrow().node());
+        assertThat(claim().orElseThrow().node().equals(home)).isNotEqualTo(unchanged);
+    }
+
+    @Test
+    void aBoundFileStaysWithTheDataOfAnotherServiceThatMountsIt() {
+        ServiceId web = services.create(spec("web", CLAIM));
+        NodeId home = places(web).getFirst();
+        places(
+                services.create(
+                        Specs.mounting(
+                                "db",
+                                Map.of(ClaimLabel.NAME, "data,rows"),
+                                List.of("data", "rows"))));
+        report(home, bind(false, true));
+        cluster.down(home);
+
+        assertThat(places(web)).containsExactly(home);
+    }
+
+    @Test
+    void aSeedIsDroppedOnceItHasFilledItsVolume() {
+        ServiceSpec db =
+                spec("db", CLAIM)
+                        .changeContainer(container ->
+                                container.projectMounts(
+                                        List.of(new ProjectMount("data", "seed", true))));
+        cluster.propose(new Action.ClaimVolume("data", nodes.getFirst()));
+        reportData(nodes.getFirst());
+        assertThat(
+                        cluster.store
+                                .read(view -> BindVolumes.withoutUsedSeeds(view, db))
+                                .container()
+                                .images())
+                .contains("seed");
+
+        report(nodes.getFirst(), bind(true, false));
+        assertThat(
+                        cluster.store
+                                .read(view -> BindVolumes.withoutUsedSeeds(view, db))
+                                .container()
+                                .images())
+                .doesNotContain("seed");
     }
 
     @Test

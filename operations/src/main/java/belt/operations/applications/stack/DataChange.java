@@ -18,7 +18,7 @@ record DataChange(String service, Path path, Location before, Location after) {
     /// @param source the name of a volume, or `/` for the node's file system; empty if the content does not outlast the container
     /// @param within the path in the source
     /// @param local whether the source is a volume on a node's own disk
-    /// @param data false for content that comes from the image or the project's files
+    /// @param data false for content that comes from the image or the project's read-only files
     record Location(String source, Path within, boolean local, boolean data) {
         private static final Location IMAGE = new Location("", Path.of(""), false, false);
 
@@ -46,7 +46,14 @@ record DataChange(String service, Path path, Location before, Location after) {
             Location old = locate(before, path);
             Location next = locate(after, path);
             boolean same = old.source().equals(next.source()) && old.within().equals(next.within());
-            if (old.data() && !same && (next.data() || mounted.contains(path))) {
+            boolean configuration =
+                    !next.data()
+                            || after.container().projectMounts().stream()
+                                    .anyMatch(files ->
+                                            files.source().equals(next.source())
+                                                    && !files.seedOnly()
+                                                    && !files.image().isEmpty());
+            if (old.data() && !same && (!configuration || mounted.contains(path))) {
                 changes.add(new DataChange(after.name(), path, old, next));
             }
         }
@@ -76,9 +83,7 @@ record DataChange(String service, Path path, Location before, Location after) {
                     ClaimLabel.filled(mount.source(), spec.name(), 1),
                     Path.of(options == null ? "" : options.subpath()).resolve(below).normalize(),
                     mount.isLocalVolume(),
-                    spec.container().projectMounts().stream()
-                            .noneMatch(files ->
-                                    files.source().equals(mount.source()) && !files.seedOnly()));
+                    true);
         }
         return mount.type().equals("bind") && mount.source().startsWith("/")
                 ? new Location(

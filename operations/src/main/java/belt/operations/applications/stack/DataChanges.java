@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.Dialect;
 import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.image.ClusterImage;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,13 +67,33 @@ final class DataChanges {
             return;
         }
         checked.addAll(changes);
-        Set<String> existing = volumesWithData(manager);
+        Set<String> existing = new HashSet<>(volumesWithData(manager));
+        existing.removeAll(unwrittenBinds(manager, changes));
         changes.removeIf(
                 change -> change.before().local() && !existing.contains(change.before().source()));
         if (!changes.isEmpty()) {
             consent.accept(
                     changes.stream().map(DataChange::text).collect(Collectors.joining("; ")));
         }
+    }
+
+    /// The affected volumes that hold only the project's files. Their nodes are asked, because the last report may predate a write.
+    private static Set<String> unwrittenBinds(ClusterClient manager, List<DataChange> changes) {
+        var unwritten = new HashSet<String>();
+        for (ClaimSummary claim : manager.volumes().claims()) {
+            Predicate<Map<String, NodeVolumes>> unchanged =
+                    reports ->
+                            reports.getOrDefault(claim.nodeId(), NodeVolumes.NONE)
+                                    .find(claim.volume())
+                                    .filter(LocalVolume::hasOnlyShippedFiles)
+                                    .isPresent();
+            if (changes.stream().anyMatch(change -> change.before().source().equals(claim.volume()))
+                    && unchanged.test(manager.volumes().reported())
+                    && unchanged.test(manager.volumes().survey(List.of(claim.nodeId())))) {
+                unwritten.add(claim.volume());
+            }
+        }
+        return unwritten;
     }
 
     /// Reports lag behind containers, so a claimed volume always counts.
