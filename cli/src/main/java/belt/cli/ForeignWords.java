@@ -7,12 +7,10 @@ import java.util.Optional;
 final class ForeignWords {
     private static final Map<String, String> COMMANDS =
             Map.ofEntries(
-                    Map.entry("compose cp", "belt compose exec -T SERVICE cat PATH > FILE"),
                     Map.entry("drain", "belt node drain NODE"),
                     Map.entry("run", "belt service create IMAGE"),
                     Map.entry("ps", "belt service ps SERVICE"),
                     Map.entry("scale", "belt service scale SERVICE=2"),
-                    Map.entry("compose build", "belt compose up -d"),
                     Map.entry("compose start", "belt compose up -d"),
                     Map.entry("compose pull", "belt compose up -d --pull always"),
                     Map.entry("compose stop", "belt service scale PROJECT_SERVICE=0"),

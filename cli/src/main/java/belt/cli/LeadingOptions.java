@@ -38,7 +38,12 @@ final class LeadingOptions {
                     "--env-file",
                     "--env-file",
                     "--project-directory",
-                    "--project-directory");
+                    "--project-directory",
+                    "--ansi",
+                    "--color");
+
+    /// Compose's options that make no difference in a cluster.
+    private static final Set<String> COMPOSE_IGNORED = Set.of("--compatibility", "--all-resources");
 
     private LeadingOptions() {}
 
@@ -67,6 +72,15 @@ final class LeadingOptions {
         }
         var moved = new ArrayList<String>(List.of(words.getFirst(), words.get(end)));
         moved.addAll(spelled.subList(1, end));
+        if (!longNames.isEmpty()) {
+            moved.removeAll(COMPOSE_IGNORED);
+            moved.replaceAll(word -> word.equals("--no-ansi") ? "--color=never" : word);
+            int limit = moved.indexOf("--parallel");
+            if (limit >= 0 && words.get(end).equals("build")) {
+                // Builds run one at a time, and their own --parallel takes no value.
+                moved.subList(limit, Math.min(limit + 2, moved.size())).clear();
+            }
+        }
         moved.addAll(words.subList(end + 1, words.size()));
         return moved;
     }

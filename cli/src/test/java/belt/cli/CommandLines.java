@@ -106,6 +106,8 @@ final class CommandLines {
                     stack services old
                     stack config -c shop.yaml
                     compose config -f shop.yaml
+                    compose top -p absent
+                    compose version
                     compose ps -p old
                     compose logs -p old
                     machine active
@@ -253,6 +255,8 @@ final class CommandLines {
                     port-forward web 80
                     compose exec web sh
                     compose run web sh
+                    compose build
+                    compose cp web:/etc/hosts hosts
                     scp play.yaml node1:play.yaml
                     ssh node1 reboot
                     machine ssh node1 reboot

@@ -125,6 +125,9 @@ public final class Globals {
     }
 
     private static String progressKind(String text) {
+        if (text.equals("quiet")) {
+            return "off"; // Docker Compose's name for it
+        }
         if (!PROGRESS_KINDS.contains(text)) {
             throw notAmong(text, PROGRESS_KINDS);
         }

@@ -118,6 +118,15 @@ final class ApiRequests {
         return send("PUT", path, body.bytes()).body();
     }
 
+    void put(String path, Upload body) {
+        policy.requireAllowed("PUT", path, place());
+        wire.put(path, body);
+    }
+
+    Wire.Reply head(String path) {
+        return wire.ask("HEAD", path, NOTHING);
+    }
+
     byte[] delete(String path) {
         return send("DELETE", path, NOTHING).body();
     }

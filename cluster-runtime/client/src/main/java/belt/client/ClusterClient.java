@@ -128,6 +128,10 @@ public final class ClusterClient implements AutoCloseable {
         return new ProcessClient(api);
     }
 
+    public ContainerFiles containerFiles(String container) {
+        return new ContainerFiles(api, container);
+    }
+
     public SystemClient system() {
         return new SystemClient(api);
     }

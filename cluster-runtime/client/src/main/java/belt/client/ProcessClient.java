@@ -7,7 +7,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -100,6 +103,30 @@ public final class ProcessClient {
             }
             throw e;
         }
+    }
+
+    /// The processes of a running container. Each maps the column titles of `ps -ef` to its values.
+    public List<Map<String, String>> list(String container) {
+        JsonObject table = api.getObject(containerPath(container) + "/top");
+        List<String> titles = table.texts("Titles");
+        var processes = new ArrayList<Map<String, String>>();
+        if (table.find("Processes") instanceof List<?> rows) {
+            for (Object row : rows) {
+                if (row instanceof List<?> cells && cells.size() == titles.size()) {
+                    var process = new HashMap<String, String>();
+                    for (int i = 0; i < cells.size(); i++) {
+                        process.put(titles.get(i), String.valueOf(cells.get(i)));
+                    }
+                    processes.add(process);
+                }
+            }
+        }
+        return processes;
+    }
+
+    /// Sends a signal, such as `SIGHUP`, to the main process of a container.
+    public void signal(String container, String signal) {
+        api.post(containerPath(container) + "/kill?signal=" + ApiRequests.word(signal));
     }
 
     /// Whether a container is running; empty if the node cannot tell.

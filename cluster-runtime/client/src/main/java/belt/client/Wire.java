@@ -367,6 +367,18 @@ final class Wire implements AutoCloseable {
         }
     }
 
+    /// Sends a long body to a route that responds after it has read the body.
+    void put(String path, Upload body) {
+        try (Connection connection = connect(usual)) {
+            Connection.Answer answer = connection.put(path, place(), body, usual);
+            if (answer.status() >= 300) {
+                throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
+            }
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
     private Connection connect(Patience patience) {
         return connect(credentials, patience);
     }

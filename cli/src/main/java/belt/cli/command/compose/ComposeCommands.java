@@ -18,7 +18,11 @@ public final class ComposeCommands implements Catalog {
                 "compose run",
                 "compose restart",
                 "compose rollback",
-                "compose config");
+                "compose config",
+                "compose build",
+                "compose cp",
+                "compose top",
+                "compose version");
     }
 
     @Override
@@ -33,6 +37,10 @@ public final class ComposeCommands implements Catalog {
             case "compose restart" -> new ComposeRestart();
             case "compose rollback" -> new ComposeRollback();
             case "compose config" -> new ComposeConfig();
+            case "compose build" -> new ComposeBuild();
+            case "compose cp" -> new ComposeCp();
+            case "compose top" -> new ComposeTop();
+            case "compose version" -> new ComposeVersion();
             default -> null;
         };
     }

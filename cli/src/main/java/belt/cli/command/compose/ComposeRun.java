@@ -9,6 +9,8 @@ import belt.cli.command.stack.DeployRun;
 import belt.cli.command.swarm.TaskConsole;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
+import belt.client.ClientProblem;
+import belt.client.ContainerFiles;
 import belt.client.ServiceClient;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -20,10 +22,16 @@ import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceName;
 import belt.operations.applications.bind.BindConflicts;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.RunOverrides;
+import belt.operations.applications.copy.RunMount;
 import belt.operations.applications.project.OneOff;
+import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,9 +48,17 @@ final class ComposeRun implements Command {
     private final Opt<Boolean> servicePorts =
             Opt.flag("-P, --service-ports").help("publish the service's ports");
 
-    /// Declared so that they are not taken for belt's own `-v` and `-p`.
-    private final Opt<List<String>> unsupported =
-            Opt.list("-v, -p, --publish, --volume", "VALUE").hide();
+    private final Opt<List<String>> publish =
+            Opt.list("-p, --publish", "PORT").help("publish a port, such as 8080:80");
+    private final Opt<List<String>> volumes =
+            Opt.list("-v, --volume", "SOURCE:TARGET").help("mount a volume or a local path");
+    private final Opt<String> containerName =
+            Opt.text("--name", "NAME")
+                    .help("name the container for other containers and belt compose commands");
+    private final Opt<Boolean> useAliases =
+            Opt.flag("--use-aliases").help("use the service's network aliases");
+    private final Opt<Map<String, String>> labels =
+            Opt.pairs("-l, --label", "KEY=VALUE").help("set a container label");
 
     private final ProcessOptions process = new ProcessOptions();
     private final DeployOptions deploy = new DeployOptions();
@@ -56,7 +72,15 @@ final class ComposeRun implements Command {
                                 "compose run",
                                 "Run a one-off command with the settings of a service")
                         .arguments("SERVICE [COMMAND…]")
-                        .options(remove, entrypoint, servicePorts, unsupported)
+                        .options(
+                                remove,
+                                entrypoint,
+                                servicePorts,
+                                publish,
+                                volumes,
+                                containerName,
+                                useAliases,
+                                labels)
                         .example(
                                 "belt compose run --rm web ./manage.py migrate",
                                 "start the dependencies, then run the command")
@@ -69,31 +93,38 @@ final class ComposeRun implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
-        if (call.given(unsupported)) {
+        if (call.has(servicePorts) && call.given(publish)) {
             throw new BeltException.InvalidInput(
-                            CliProblem.BAD_ARGUMENTS,
-                            "belt compose run does not support --volume and --publish")
-                    .withDetail(
-                            "define the mount or port in an override file, and add the file with -f");
+                    CliProblem.BAD_ARGUMENTS, "--service-ports and --publish cannot be combined");
         }
         return DeployRun.replanning(call, () -> deploy(call));
     }
 
     private int deploy(Call call) throws InterruptedException {
+        var local = new ArrayList<RunMount>();
         DeployOptions.Planned planned =
-                deploy.plan(call, project, List.of(call.argument(0)), false, Map.of());
+                deploy.plan(
+                        call,
+                        project,
+                        List.of(call.argument(0)),
+                        false,
+                        compose -> local.addAll(override(call, compose)));
         String service = ServiceName.of(planned.project().spec().name(), call.argument(0));
         boolean attached = !call.has(process.detach);
-        String name =
-                service.substring(0, Math.min(service.length(), MAX_PREFIX))
-                        + "-run-"
-                        + RandomId.next().substring(0, 8);
+        String name = jobName(call, planned.project(), service);
         var oneOff =
                 new OneOff(
                         name,
-                        container -> override(call, container),
+                        container -> override(call, withVolumes(container, local)),
                         attached,
-                        call.has(servicePorts));
+                        call.has(servicePorts) || call.given(publish),
+                        aliases ->
+                                Stream.concat(
+                                                call.has(useAliases)
+                                                        ? aliases.stream()
+                                                        : Stream.empty(),
+                                                call.find(containerName).stream())
+                                        .toList());
         StackPlan plan = planned.project().oneOff(service, oneOff, !call.has(deploy.noDeps));
         List<String> affected = OneOff.servicesWithOtherFiles(plan, planned.project().live());
         if (!affected.isEmpty()) {
@@ -103,12 +134,31 @@ final class ComposeRun implements Command {
                                     + Risks.named(affected)
                                     + "; belt compose restart restores the deployed files");
         }
-        warnAboutOutput(call, plan, name);
+        warnAboutOutput(call, plan, name, local);
         return DeployRun.of(call, planned.application(), plan)
-                .run(() -> attached ? attach(call, name) : detach(call, name));
+                .run(() -> attached ? attach(call, name, local) : detach(call, name));
     }
 
-    private static void warnAboutOutput(Call call, StackPlan plan, String job) {
+    private String jobName(Call call, ProjectPlan plan, String service) {
+        String given = call.find(containerName).orElse("");
+        if (given.isEmpty()) {
+            return service.substring(0, Math.min(service.length(), MAX_PREFIX))
+                    + "-run-"
+                    + RandomId.next().substring(0, 8);
+        }
+        String name = ServiceName.of(plan.spec().name(), given);
+        if (plan.live().services().stream().anyMatch(each -> each.name().equals(name))
+                || plan.spec().services().containsKey(name)) {
+            throw new BeltException.OperationFailed(
+                            ClientProblem.EXISTS,
+                            "the name " + given + " is already in use by " + name)
+                    .withRemedy("belt compose ps --all");
+        }
+        return name;
+    }
+
+    private static void warnAboutOutput(
+            Call call, StackPlan plan, String job, List<RunMount> local) {
         List<String> targets =
                 plan.steps().stream()
                         .flatMap(step -> step.deployed().stream())
@@ -118,27 +168,37 @@ final class ComposeRun implements Command {
                                 !mount.readOnly()
                                         && mount.source().contains(ProjectMount.VOLUME_INFIX))
                         .map(Mount::target)
+                        .filter(target ->
+                                local.stream().noneMatch(mount -> mount.target().equals(target)))
                         .toList();
         if (!targets.isEmpty()) {
             call.out()
                     .warn(
                             "files written to "
                                     + Risks.named(targets)
-                                    + " stay on the node and are not copied to this computer. To fetch one: belt compose run --rm -T --no-deps --entrypoint cat "
+                                    + " stay on the node and are not copied to this computer. To fetch them: belt compose cp "
                                     + call.argument(0)
-                                    + " PATH > FILE");
+                                    + ":PATH .");
         }
     }
 
-    private int attach(Call call, String job) throws InterruptedException {
+    private int attach(Call call, String job, List<RunMount> local) throws InterruptedException {
         boolean unfinished = false;
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
             BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
+            for (RunMount mount : local) {
+                mount.upload(files(call, task), task);
+            }
             try {
                 TaskConsole.Ending ending =
                         TaskConsole.start(
                                 call, task, process.readsInput(call), process.hasTerminal(call));
+                // The job is kept if its files cannot be copied back.
+                unfinished = true;
+                for (RunMount mount : ending.finished() ? local : List.<RunMount>of()) {
+                    mount.download(files(call, task), task);
+                }
                 unfinished = !ending.finished();
                 return ending.code();
             } catch (BeltException.Unreachable e) {
@@ -156,6 +216,10 @@ final class ComposeRun implements Command {
                                         .formatted(job));
             }
         }
+    }
+
+    private static ContainerFiles files(Call call, TaskSummary task) throws InterruptedException {
+        return TaskConsole.node(call, task).containerFiles(task.containerId());
     }
 
     private int detach(Call call, String job) throws InterruptedException {
@@ -180,6 +244,22 @@ final class ComposeRun implements Command {
                                         RequestProblem.BAD_VALUE, "unterminated quote"));
     }
 
+    private static ContainerSpec withVolumes(ContainerSpec container, List<RunMount> local) {
+        var mounts = new ArrayList<>(container.mounts());
+        local.forEach(mount -> mount.addVolume(mounts));
+        return container.change().mounts(mounts).build();
+    }
+
+    private List<RunMount> override(Call call, Compose compose) {
+        var overrides = new RunOverrides(compose, call.argument(0), call.io().environment());
+        if (call.given(publish)) {
+            overrides.publish(call.get(publish));
+        }
+        return call.get(volumes).stream()
+                .flatMap(volume -> overrides.mount(volume, !call.has(process.detach)).stream())
+                .toList();
+    }
+
     private ContainerSpec override(Call call, ContainerSpec container) {
         var variables = new TreeMap<String, String>();
         Stream.concat(container.env().stream(), process.environment(call).stream())
@@ -190,6 +270,9 @@ final class ComposeRun implements Command {
                         .env(List.copyOf(variables.values()))
                         .tty(process.hasTerminal(call))
                         .openStdin(process.readsInput(call));
+        var allLabels = new HashMap<>(container.labels());
+        allLabels.putAll(call.get(labels));
+        changed.labels(allLabels);
         call.find(process.user).ifPresent(changed::user);
         call.find(process.workdir).ifPresent(changed::dir);
         call.find(entrypoint).ifPresent(changed::command);

@@ -64,7 +64,12 @@ final class ComposeUp implements Command {
 
     private int deploy(Call call) throws InterruptedException {
         DeployOptions.Planned planned =
-                deploy.plan(call, project, call.arguments(), call.has(recreate), replicas(call));
+                deploy.plan(
+                        call,
+                        project,
+                        call.arguments(),
+                        call.has(recreate),
+                        compose -> replicas(call).forEach(compose::setReplicas));
         StackSpec spec = planned.project().spec();
         Set<String> named =
                 call.arguments().isEmpty()

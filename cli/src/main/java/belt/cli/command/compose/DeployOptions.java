@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The options and the planning that `compose up` and `compose run` share.
 final class DeployOptions {
@@ -41,7 +42,7 @@ final class DeployOptions {
                     .orElse(Pull.POLICY)
                     .help(
                             "when to pull images: always, missing, never, or policy to follow pull_policy");
-    private final Opt<Boolean> quietPull = Opt.flag("--quiet-pull").hide();
+    private final Opt<Boolean> quietPull = Opt.flag("--quiet-build, --quiet-pull").hide();
     private final Opt<Boolean> removeOrphans =
             Opt.flag("--remove-orphans").help("remove services that the files do not define");
     private final Opt<Boolean> registryAuth =
@@ -56,20 +57,20 @@ final class DeployOptions {
 
     /// @param targets the services on the command line
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
-    /// @param replicas overrides the files, by service
+    /// @param overrides applies the command line to the files
     Planned plan(
             Call call,
             ProjectOptions project,
             List<String> targets,
             boolean recreate,
-            Map<String, Long> replicas)
+            Consumer<Compose> overrides)
             throws InterruptedException {
         Compose compose;
         Application application;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call)) {
             compose = project.read(call, targets);
-            replicas.forEach(compose::setReplicas);
+            overrides.accept(compose);
             compose.notices().forEach(call.out()::warn);
             if (compose.services().isEmpty()) {
                 throw new BeltException.InvalidInput(

@@ -35,7 +35,7 @@ public final class TaskConsole {
     public static int exec(
             Call call, TaskSummary task, ProcessClient.ExecRequest request, boolean terminal)
             throws InterruptedException {
-        ProcessClient node = processes(call, task);
+        ProcessClient node = node(call, task).processes();
         if (choosesApi(call, node, task, terminal)) {
             return withStreams(call, streams -> node.exec(task.containerId(), request, streams));
         }
@@ -76,7 +76,7 @@ public final class TaskConsole {
     /// @throws BeltException.Unreachable if the connection was lost
     public static Ending start(Call call, TaskSummary task, boolean input, boolean terminal)
             throws InterruptedException {
-        ProcessClient node = processes(call, task);
+        ProcessClient node = node(call, task).processes();
         String container = task.containerId();
         if (choosesApi(call, node, task, terminal)) {
             int code = withStreams(call, streams -> node.start(container, input, streams));
@@ -118,10 +118,10 @@ public final class TaskConsole {
         int run(ProcessStreams streams) throws InterruptedException;
     }
 
-    private static ProcessClient processes(Call call, TaskSummary task)
-            throws InterruptedException {
+    /// The API of the node that has the task's container.
+    public static ClusterClient node(Call call, TaskSummary task) throws InterruptedException {
         Apis apis = call.apis();
-        return apis.ofNode(apis.recentManager().nodes().require(task.nodeId())).processes();
+        return apis.ofNode(apis.recentManager().nodes().require(task.nodeId()));
     }
 
     private static boolean choosesApi(

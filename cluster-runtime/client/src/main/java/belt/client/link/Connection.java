@@ -106,29 +106,54 @@ public final class Connection implements AutoCloseable {
     /// @param more header lines, each with its line end
     public Answer upload(String path, String host, Upload body, Patience waits, String more)
             throws IOException {
+        OutputStream out = beginUpload("POST " + path, host, waits, more);
+        // the head comes at once, so a refusal costs no upload
+        Answer answer = answer("POST");
+        if (answer.status() < 300) {
+            writeChunks(out, body);
+        }
+        return answer;
+    }
+
+    /// Sends a `PUT` with a body of any length to a route that responds after it has read the body.
+    public Answer put(String path, String host, Upload body, Patience waits) throws IOException {
+        try {
+            writeChunks(beginUpload("PUT " + path, host, waits, ""), body);
+        } catch (IOException e) {
+            // A server that rejects the request closes the connection, but may have sent its
+            // reason.
+            Answer early = answer("PUT");
+            if (early.status() < 300) {
+                throw e;
+            }
+            return early;
+        }
+        return answer("PUT");
+    }
+
+    private OutputStream beginUpload(String request, String host, Patience waits, String more)
+            throws IOException {
         patience = waits;
         link.limitReads(waits.connect());
         var out = new BufferedOutputStream(link.output(), UPLOAD_BYTES);
         out.write(
                 ascii(
-                        "POST "
-                                + path
+                        request
                                 + " HTTP/1.1\r\nHost: "
                                 + host
                                 + "\r\nUser-Agent: belt/2\r\nContent-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
                                 + more
                                 + "\r\n"));
         out.flush();
-        // the head comes at once, so a refusal costs no upload
-        Answer answer = answer("POST");
-        if (answer.status() < 300) {
-            var chunks = new BufferedOutputStream(new ChunkWriter(out), UPLOAD_BYTES);
-            body.writeTo(chunks);
-            chunks.flush();
-            out.write(ascii("0\r\n\r\n"));
-            out.flush();
-        }
-        return answer;
+        return out;
+    }
+
+    private static void writeChunks(OutputStream out, Upload body) throws IOException {
+        var chunks = new BufferedOutputStream(new ChunkWriter(out), UPLOAD_BYTES);
+        body.writeTo(chunks);
+        chunks.flush();
+        out.write(ascii("0\r\n\r\n"));
+        out.flush();
     }
 
     private static byte[] ascii(String text) {

@@ -31,6 +31,14 @@ public record TarEntry(
         OTHER
     }
 
+    public TarEntry withName(String other) {
+        return new TarEntry(other, type, mode, sizeBytes, modified, linkTarget, uid, gid);
+    }
+
+    public boolean isHardLink() {
+        return type == Type.OTHER && !linkTarget.isEmpty();
+    }
+
     public boolean isFile() {
         return type == Type.FILE;
     }

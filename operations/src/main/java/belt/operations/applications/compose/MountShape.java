@@ -103,7 +103,7 @@ final class MountShape {
         return mount;
     }
 
-    private static Object shortForm(String text) {
+    static Object shortForm(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length > 3) {
             throw new IllegalArgumentException("too many colons for SOURCE:TARGET:OPTIONS");

@@ -88,7 +88,7 @@ final class PortShape {
         return ports;
     }
 
-    private static List<Object> shortForm(String text) {
+    static List<Object> shortForm(String text) {
         int slash = text.indexOf('/');
         String protocol = slash < 0 ? "tcp" : text.substring(slash + 1).toLowerCase(Locale.ROOT);
         if (!Set.of("tcp", "udp", "sctp").contains(protocol)) {

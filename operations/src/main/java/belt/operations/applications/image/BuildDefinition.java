@@ -69,6 +69,21 @@ public record BuildDefinition(
         record Value(String name, Secret value) implements SecretSource {}
     }
 
+    BuildDefinition withOptions(BuildOptions other) {
+        return new BuildDefinition(
+                place,
+                context,
+                dockerfile,
+                inline,
+                other,
+                platforms,
+                contexts,
+                secrets,
+                extraHosts,
+                names,
+                deployed);
+    }
+
     /// The Dockerfile, if it exists. Docker also accepts the default name in lower case.
     Optional<Path> findDockerfile() {
         return Stream.of(

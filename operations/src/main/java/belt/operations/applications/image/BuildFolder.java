@@ -2,6 +2,7 @@ package belt.operations.applications.image;
 
 import belt.core.Sha256;
 import belt.model.image.ContextEntry;
+import belt.operations.workspace.file.FilePrefix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -145,10 +146,10 @@ final class BuildFolder {
             note(whole, "file", name, selection.checkout().buildMode(mode) + " " + file.size());
             String content;
             if (cache != null && file.size() >= DigestCache.MINIMUM_BYTES) {
-                content = cache.digest(path, () -> read(path, _ -> {}));
+                content = cache.digest(path, () -> read(path, file.size(), _ -> {}));
                 note(whole, "content", name, content);
             } else {
-                content = read(path, count -> hash(whole, count));
+                content = read(path, file.size(), count -> hash(whole, count));
             }
             entries.add(
                     new ContextEntry(
@@ -159,9 +160,9 @@ final class BuildFolder {
     /// Returns a file's digest.
     ///
     /// @param onRead receives the number of bytes in the buffer after each read
-    private String read(Path path, IntConsumer onRead) throws IOException {
+    private String read(Path path, long sizeBytes, IntConsumer onRead) throws IOException {
         MessageDigest own = Sha256.algorithm();
-        try (InputStream in = Files.newInputStream(path)) {
+        try (InputStream in = new FilePrefix(path, sizeBytes)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 hash(own, count);
                 onRead.accept(count);

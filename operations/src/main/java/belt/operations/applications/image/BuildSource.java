@@ -3,6 +3,7 @@ package belt.operations.applications.image;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.core.json.Json;
+import belt.model.image.BuildOptions;
 import belt.model.image.ClusterImage;
 import belt.model.image.Dockerfile;
 import belt.operations.workspace.invocation.Reporter;
@@ -51,6 +52,21 @@ public final class BuildSource {
     /// The same build for another service.
     BuildSource forService(String service) {
         return new BuildSource(service, definition, file, folder, directories, siblings);
+    }
+
+    BuildSource withOptions(UnaryOperator<BuildOptions> change) {
+        return new BuildSource(
+                image.repository(),
+                definition.withOptions(change.apply(definition.options())),
+                file,
+                folder,
+                directories,
+                siblings);
+    }
+
+    /// Whether both come from the same `build` section, as when a service uses the image that another one builds.
+    public boolean hasSameDefinition(BuildSource other) {
+        return definition.equals(other.definition);
     }
 
     /// Images have stricter names than services.

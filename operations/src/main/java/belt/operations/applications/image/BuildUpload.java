@@ -11,6 +11,7 @@ import belt.model.image.BuildStream;
 import belt.model.image.ClusterImage;
 import belt.model.image.ContextEntry;
 import belt.model.image.Dockerfile;
+import belt.operations.workspace.file.FilePrefix;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -221,12 +222,14 @@ final class BuildUpload {
         void send(InputStream content) throws IOException;
     }
 
-    /// A file that has changed since the plan must not become part of an image with the planned name.
+    /// A file that has changed since the plan must not become part of an image with the planned name. Appended data, such as
+    /// this command's own log, is left out.
     private void send(BuildFolder folder, ContextEntry entry, Sender sender) throws IOException {
         Path path = folder.root().resolve(entry.path());
         MessageDigest digest = Sha256.algorithm();
-        try (InputStream content = new DigestInputStream(Files.newInputStream(path), digest)) {
-            if (Files.size(path) == entry.sizeBytes()) {
+        try (InputStream content =
+                new DigestInputStream(new FilePrefix(path, entry.sizeBytes()), digest)) {
+            if (Files.size(path) >= entry.sizeBytes()) {
                 sender.send(content);
             } else {
                 throw changed(path);

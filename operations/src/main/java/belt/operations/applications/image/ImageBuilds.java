@@ -3,17 +3,20 @@ package belt.operations.applications.image;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.StopRequest;
+import belt.model.image.BuildOptions;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.BuiltImages.Built;
 import belt.operations.workspace.invocation.Reporter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Checks and runs the builds of one deployment. Equal builds run once. Not thread-safe.
 public final class ImageBuilds {
@@ -28,6 +31,9 @@ public final class ImageBuilds {
 
     /// The digests of the builds that have run.
     private final Map<Key, String> results = new HashMap<>();
+
+    /// The tags that are built even if the cluster has them, with the changes to their options.
+    private final Map<String, UnaryOperator<BuildOptions>> forced = new HashMap<>();
 
     /// @param logins registry credentials, by image
     public ImageBuilds(
@@ -101,6 +107,7 @@ public final class ImageBuilds {
     private Optional<String> findDigest(
             BuildSource source, String architecture, BuiltImages images) {
         return images.find(source)
+                .filter(_ -> !forced.containsKey(source.image().tag()))
                 .filter(built -> built.architecture().equals(architecture))
                 .map(built -> built.image().digest())
                 .or(() ->
@@ -108,23 +115,39 @@ public final class ImageBuilds {
                                 results.get(new Key(source.image().tag(), architecture))));
     }
 
+    /// Builds images even if the cluster has them. Each result takes over the name that follows from the project's files, so the next
+    /// deployment uses it.
+    public List<Built> rebuild(List<ServiceBuild> builds, UnaryOperator<BuildOptions> change)
+            throws InterruptedException {
+        builds.forEach(build -> forced.put(build.source().image().tag(), change));
+        check(builds);
+        var built = new ArrayList<Built>();
+        for (ServiceBuild build : builds) {
+            built.add(build(build));
+        }
+        return built;
+    }
+
     /// Builds an image and those that it is based on, unless the cluster has them.
     public Built build(ServiceBuild build) throws InterruptedException {
         var images = new BuiltImages(apis.recentManager());
         Optional<Built> existing = images.find(build);
-        if (existing.isPresent()) {
+        if (existing.isPresent() && !forced.containsKey(build.source().image().tag())) {
             return existing.get();
         }
         var choice = new BuilderChoice(apis, images.builders());
         check(List.of(build), images, choice);
         String architecture = images.architectures(build).getFirst();
         for (BuildSource source : pending(build.source(), architecture, images)) {
+            BuildSource changed =
+                    source.withOptions(
+                            forced.getOrDefault(source.image().tag(), UnaryOperator.identity()));
             String digest =
                     runner.run(
-                            source,
+                            changed,
                             choice.find(source, architecture).orElseThrow(),
-                            bases(source, architecture, images),
-                            logins(source));
+                            bases(changed, architecture, images),
+                            logins(changed));
             results.put(new Key(source.image().tag(), architecture), digest);
             // A base keeps its name if its own service has it for another architecture.
             if (!source.equals(build.source()) && images.find(source).isEmpty()) {

@@ -31,8 +31,13 @@ import java.util.stream.Collectors;
 /// @param overrides the changes from the command line
 /// @param attached whether a client attaches to the container and starts it
 /// @param ports whether it publishes the service's ports
+/// @param aliases returns its names on a network, given those of the service
 public record OneOff(
-        String name, UnaryOperator<ContainerSpec> overrides, boolean attached, boolean ports) {
+        String name,
+        UnaryOperator<ContainerSpec> overrides,
+        boolean attached,
+        boolean ports,
+        UnaryOperator<List<String>> aliases) {
     /// The label of such a job. Its value is the service's name.
     public static final String LABEL = StackSpec.ONE_OFF_LABEL;
 
@@ -109,7 +114,7 @@ public record OneOff(
                                         .map(each ->
                                                 new NetworkAttachmentConfig(
                                                         each.target(),
-                                                        List.of(),
+                                                        aliases.apply(each.aliases()),
                                                         each.driverOptions()))
                                         .toList());
         var job =

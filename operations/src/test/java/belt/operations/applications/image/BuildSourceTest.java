@@ -175,6 +175,14 @@ class BuildSourceTest {
     }
 
     @Test
+    void aGrowingLogIsSentAsItWasPlanned() throws IOException {
+        write("app/deploy.log", "planning\n");
+        BuildSource source = source("");
+        write("app/deploy.log", "planning\nbuilding\n");
+        assertThat(sent(source)).containsEntry("deploy.log", "planning\n");
+    }
+
+    @Test
     void mistakesNameTheirPlace() throws IOException {
         assertThatThrownBy(() -> source("dockerfile: Missing"))
                 .hasMessageStartingWith(
