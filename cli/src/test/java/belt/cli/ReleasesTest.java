@@ -130,9 +130,7 @@ class ReleasesTest {
         deploy(MIGRATED.formatted(1));
         deploy(MIGRATED.formatted(2));
         run.belt(0, "stack", "rollback", "-y", "shop");
-        assertThat(run.err)
-                .containsSubsequence(
-                        "~ service shop_db", "until shop_db has started", "~ service shop_web");
+        assertThat(run.err).containsSubsequence("~ service shop_db", "~ service shop_web");
         assertThat(spec("web").image()).isEqualTo("app:1");
         deploy(MIGRATED.formatted(1));
         assertThat(run.out).contains("nothing to do");

@@ -47,6 +47,7 @@ public final class Execution {
 
     private @Nullable LockedRun locked;
     private boolean namesCluster;
+    private boolean summarizes;
 
     private Execution(Call call, Planning planning) {
         this.call = call;
@@ -126,6 +127,12 @@ public final class Execution {
         return checking(() -> planning.changes().forEach(how));
     }
 
+    /// Both a plan and a run show the changes in the short form for deployments.
+    public Execution summarizing() {
+        summarizes = true;
+        return checking(() -> call.out().announceSummary(planning.changes()));
+    }
+
     /// A run that changes nothing does only this.
     public Execution unlessUnchanged(Step instead) {
         beforeWork.add(() -> {
@@ -184,7 +191,11 @@ public final class Execution {
             call.findClusterName().ifPresent(name -> call.out().say("cluster: " + name));
         }
         if (call.planning()) {
-            planning.changes().forEach(call.out()::plan);
+            if (summarizes) {
+                call.out().planSummary(planning.changes());
+            } else {
+                planning.changes().forEach(call.out()::plan);
+            }
             for (Step step : inPlan) {
                 step.run();
             }

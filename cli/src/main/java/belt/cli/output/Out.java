@@ -153,6 +153,24 @@ public final class Out implements Reporter {
         }
     }
 
+    /// Prints the plan of a deployment as a {@link PlanSummary}.
+    public void planSummary(List<PlannedChange> changes) {
+        planned |= !changes.isEmpty();
+        plan.addAll(changes);
+        if (!structured()) {
+            summary(changes).forEach(text -> line(VisibleText.of(text)));
+        }
+    }
+
+    /// Prints the same for a deployment that is about to start.
+    public void announceSummary(List<PlannedChange> changes) {
+        summary(changes).forEach(this::say);
+    }
+
+    private List<String> summary(List<PlannedChange> changes) {
+        return style.verbose() > 0 ? PlannedChange.lines(changes) : PlanSummary.lines(changes);
+    }
+
     /// Prints a condition of a whole plan, such as its cost. Saved plans compare it.
     public void term(Phrase term) {
         terms.add(term);

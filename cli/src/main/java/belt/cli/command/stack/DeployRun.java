@@ -71,7 +71,7 @@ public final class DeployRun {
                 Execution.of(call, changes)
                         .namingCluster()
                         .binding(plan.inputs())
-                        .showing(call.out()::announce)
+                        .summarizing()
                         .checking(deployment::prepare)
                         .guarded(() -> deployment.confirmDataChanges(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)

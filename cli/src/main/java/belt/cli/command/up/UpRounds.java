@@ -178,7 +178,7 @@ final class UpRounds {
             if (call.planning() && waiting.isEmpty()) {
                 call.out().remark("nothing to do");
             }
-            return execution.showing(call.out()::announce);
+            return execution.summarizing();
         }
         Cost cost = quote.cost();
         return execution
@@ -190,7 +190,7 @@ final class UpRounds {
                                                 + (fresh ? " (new)" : "")
                                                 + ", "
                                                 + (cost.isNothing() ? noCost(file) : cost.line())))
-                .showing(call.out()::announce)
+                .summarizing()
                 .checking(() -> quote.lines().forEach(call.out()::say))
                 .guarded(() -> {
                     if (!plan.whole()) {

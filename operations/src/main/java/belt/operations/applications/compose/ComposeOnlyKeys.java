@@ -44,6 +44,10 @@ final class ComposeOnlyKeys {
                     entry("runtime", Shape.TEXT),
                     entry("security_opt", Shape.TEXTS));
 
+    /// Keys that do not affect the containers of `docker compose up` either, so they need no notice.
+    private static final Set<String> DESCRIPTIVE =
+            Set.of("develop", "ports.app_protocol", "ports.name");
+
     /// The architectures of images, as nodes report them.
     private static final Map<String, String> ARCHITECTURES =
             Map.of("amd64", "x86_64", "x86_64", "x86_64", "arm64", "aarch64", "aarch64", "aarch64");
@@ -135,7 +139,9 @@ final class ComposeOnlyKeys {
                 keys.remove(path);
             }
         }
-        service.dropped().forEach(path -> service.ignore(path, "belt has no equivalent"));
+        service.dropped().stream()
+                .filter(path -> !DESCRIPTIVE.contains(path))
+                .forEach(path -> service.ignore(path, "belt has no equivalent"));
         UNSUPPORTED.forEach((key, advice) -> {
             if (keys.flag(key)) {
                 service.reject(key, advice);

@@ -77,18 +77,22 @@ record LocatedService(
     }
 
     void ignore(String path, String reason) {
-        report.ignore(place(path), name + "." + path, reason);
+        report.ignore(place(path), name, path, reason);
     }
 
     void note(String path, String difference) {
-        report.note(place(path), name + "." + path, difference);
+        report.note(place(path), name, path, difference);
     }
 
     void reject(String path, String reason) {
-        report.reject(place(path), name + "." + path, reason);
+        report.reject(place(path), name, path, reason);
     }
 
     private String place(String path) {
-        return places.getOrDefault(path, places.getOrDefault("", name));
+        return places.getOrDefault(
+                path,
+                path.isEmpty()
+                        ? name
+                        : place(path.substring(0, Math.max(0, path.lastIndexOf('.')))));
     }
 }

@@ -152,7 +152,7 @@ final class MountShape {
         } else if (option.matches("[zZ]") && "bind".equals(mount.get("type"))) {
             addBindOption(mount, "selinux", option);
         } else if (!WITHOUT_MEANING.contains(option)) {
-            throw new IllegalArgumentException("unknown option '" + option + "'");
+            mount.put("option '" + option + "'", Shape.Ignored.HERE); // as Docker does
         }
     }
 

@@ -50,14 +50,12 @@ record NetworkDriver(Compose compose, String key, KeyReport report) {
             reject(path, "set internal: true to block outbound traffic");
         } else {
             report.ignore(
-                    place(path),
-                    "networks." + key + "." + path,
-                    "the network is an overlay network");
+                    place(path), "networks." + key, path, "the network is an overlay network");
         }
     }
 
     private void reject(String path, String reason) {
-        report.reject(place(path), "networks." + key + "." + path, reason);
+        report.reject(place(path), "networks." + key, path, reason);
     }
 
     private String place(String path) {

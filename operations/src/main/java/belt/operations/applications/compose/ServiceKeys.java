@@ -42,7 +42,7 @@ final class ServiceKeys {
             Shape.keys(
                     Map.of(
                             "condition",
-                            Shape.oneOf("none", "on-failure", "any"),
+                            ServiceKeys::restartCondition,
                             "delay",
                             Shape.DURATION,
                             "max_attempts",
@@ -248,6 +248,15 @@ final class ServiceKeys {
     static final Shape ALL = Shape.keys(all());
 
     private ServiceKeys() {}
+
+    /// Docker Compose also accepts the values of `restart` here.
+    private static Object restartCondition(YamlNode part) {
+        return switch (part.text()) {
+            case "always", "unless-stopped" -> "any";
+            case "no" -> "none";
+            default -> Shape.oneOf("none", "on-failure", "any").read(part);
+        };
+    }
 
     private static Map<String, Shape> all() {
         var all = new HashMap<>(USED);

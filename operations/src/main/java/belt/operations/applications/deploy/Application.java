@@ -69,7 +69,7 @@ public final class Application {
             throws InterruptedException {
         StackSpec spec = ProjectConverter.convert(name, compose, environment);
         StackChecks.validate(spec);
-        spec.source().notices().forEach(out::warn);
+        spec.source().notices().forEach(out::warnOnce);
         ImageLogins logins;
         if (registryAuth) {
             logins = ImageLogins.all(environment, spec);

@@ -144,9 +144,7 @@ class ComposeReaderTest {
                                 + folder.resolve("s")
                                 + "\",\"target\":\"/s\"},"
                                 + "{\"type\":\"bind\",\"source\":\"/home/ada/h\",\"target\":\"/h\"}]}");
-        refuses(
-                "services: {a: {volumes: ['data:/d:r0']}}",
-                "a.yaml:1:26: volumes is 'data:/d:r0', unknown option 'r0'");
+
         refuses(
                 "services: {a: {volumes: [{type: tmpfs, source: x, target: /x}]}}",
                 "a.yaml:1:26: a mount of type tmpfs cannot have a source");
