@@ -45,6 +45,8 @@ final class NodePlanner {
                                     NodePaths.TLS_DIR,
                                     NodePaths.TLS_KEY,
                                     NodePaths.UNIT,
+                                    NodePaths.SCOPE_DIR,
+                                    NodePaths.SCOPE_ORDER,
                                     NodePaths.OPENRC_SCRIPT,
                                     NodePaths.OPENRC_ENABLED,
                                     NodePaths.DOCKER_SOURCE,
@@ -273,6 +275,8 @@ final class NodePlanner {
                             new NodeFile.BeltdUnit(
                                     NodePaths.BELTD, NodePaths.CONFIG, engine.wanted()));
             file(NodePaths.UNIT, unit, 0644);
+            directory(NodePaths.SCOPE_DIR, 0755);
+            file(NodePaths.SCOPE_ORDER, renderer.render(new NodeFile.ContainerScope()), 0644);
             exemptFromNeedrestart();
         }
         startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);

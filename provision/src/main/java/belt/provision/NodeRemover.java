@@ -22,6 +22,7 @@ public final class NodeRemover {
                     NodePaths.OPENRC_SCRIPT,
                     NodePaths.SYSCTL,
                     NodePaths.MODULES,
+                    NodePaths.SCOPE_ORDER,
                     NodePaths.NEEDRESTART,
                     NodePaths.ENGINE_UNIT_PROXY);
 

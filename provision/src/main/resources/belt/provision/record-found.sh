@@ -10,7 +10,7 @@ cat /proc/sys/kernel/hostname >name
 for file in /etc/hostname /etc/hosts /etc/docker/daemon.json; do
     [ ! -e $file ] || cp -p $file .
 done
-for folder in needrestart/conf.d needrestart systemd/system/docker.service.d modules-load.d sysctl.d docker; do
+for folder in needrestart/conf.d needrestart systemd/system/docker.service.d systemd/system/docker-.scope.d modules-load.d sysctl.d docker; do
     [ -e /etc/$folder ] || echo /etc/$folder
 done >new-folders
 [ ! -e /sys/class/net/docker_gwbridge ] || : >gwbridge

@@ -96,6 +96,8 @@ class NodePlannerTest {
                         "point /opt/belt/current to 1.0",
                         "write /etc/belt/beltd.yaml (0644)",
                         "write /etc/systemd/system/beltd.service (0644)",
+                        "make /etc/systemd/system/docker-.scope.d (0755)",
+                        "write /etc/systemd/system/docker-.scope.d/belt.conf (0644)",
                         "make /etc/needrestart/conf.d (0755)",
                         "write /etc/needrestart/conf.d/belt.conf (0644)",
                         "start and enable beltd",

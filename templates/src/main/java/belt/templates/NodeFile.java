@@ -31,6 +31,20 @@ public sealed interface NodeFile {
         }
     }
 
+    /// A drop-in for the systemd scopes of containers. At shutdown, {@link BeltdUnit} stops the tasks with their own signals. Without this
+    /// ordering, systemd would first send SIGTERM to all their processes.
+    record ContainerScope() implements NodeFile {
+        @Override
+        public String template() {
+            return "container-scope.conf";
+        }
+
+        @Override
+        public Map<String, Object> variables() {
+            return Map.of();
+        }
+    }
+
     /// `/etc/belt/supervise`, for machines where systemd is not PID 1.
     ///
     /// @param services the supervised daemons, in the order to start them

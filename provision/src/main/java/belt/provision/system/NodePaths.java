@@ -30,6 +30,8 @@ public final class NodePaths {
     public static final String TLS_SERVER = "/etc/belt/tls/server.pem";
     public static final String TLS_KEY = "/etc/belt/tls/server-key.pem";
     public static final String UNIT = "/etc/systemd/system/beltd.service";
+    public static final String SCOPE_DIR = "/etc/systemd/system/docker-.scope.d";
+    public static final String SCOPE_ORDER = SCOPE_DIR + "/belt.conf";
     public static final String ENGINE_DIR = "/etc/docker";
     public static final String ENGINE_CONFIG = "/etc/docker/daemon.json";
 

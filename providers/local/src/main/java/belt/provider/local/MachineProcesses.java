@@ -31,6 +31,10 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     private static final Duration KILLED = Duration.ofSeconds(20);
     private static final Duration ORDERLY = Duration.ofSeconds(20);
     private static final Duration MAX_GRACE_PERIOD = Duration.ofMinutes(5);
+
+    /// How long the systemd unit of beltd waits for containers at shutdown.
+    private static final Duration UNIT_STOP = Duration.ofSeconds(45);
+
     private static final int SIGTERM = 15;
 
     /// systemd powers off on SIGRTMIN+4.
@@ -125,7 +129,8 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
             Deadline deadline = Deadline.in(ORDERLY);
             if (record.init() == MachineRecord.Init.SYSTEMD) {
                 init.get().signal(POWER_OFF);
-                deadline.await(POLL_INTERVAL, () -> !init.get().alive());
+                Deadline.in(ORDERLY.plus(UNIT_STOP))
+                        .await(POLL_INTERVAL, () -> !init.get().alive());
             } else {
                 List<ProcessId> others = ownProcesses(init.get());
                 others.forEach(process -> process.signal(SIGTERM));
