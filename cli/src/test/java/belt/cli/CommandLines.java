@@ -224,6 +224,9 @@ final class CommandLines {
                     up app.yaml
                     compose up -d -f shop.yaml -p shop
                     compose restart -p old
+                    compose stop -p old
+                    compose start -p old
+                    compose rm -s -f -p old
                     create 512mb --join worker web9
                     play play.yaml node1
                     node accept node3

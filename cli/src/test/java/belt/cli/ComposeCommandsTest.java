@@ -119,6 +119,66 @@ class ComposeCommandsTest {
         assertThat(services()).isEmpty();
     }
 
+    private String containers() {
+        return compose(0, "ps -a --format {{.ID}}");
+    }
+
+    @Test
+    void containersLastUntilTheirDefinitionChanges() throws IOException {
+        write(
+                """
+                web: {image: hello, deploy: {restart_policy: {delay: 0s}, update_config: {order: start-first, monitor: 1ms}}}
+                db: {image: hello, depends_on: {migrate: {condition: service_completed_successfully}}}
+                migrate: {image: hello}
+                """);
+        cluster.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        compose(0, "up -d");
+        String original = containers();
+
+        tasks("web").getFirst().exit(1);
+        tasks("db").getFirst().exit(3);
+        awaitStatus("db", "exited (3)");
+        for (String line : List.of("up -d", "restart", "stop", "start", "stop -t 1", "up -d")) {
+            compose(0, line);
+            assertThat(containers()).as(line).isEqualTo(original);
+            assertThat(compose(0, "ps --services"))
+                    .as(line)
+                    .isEqualTo(line.startsWith("stop") ? "" : "db\nweb\n");
+        }
+        assertThat(compose(0, "logs --no-log-prefix db")).isEqualTo("hello\nworld\n");
+
+        compose(0, "up -d --force-recreate");
+        assertThat(containers().lines()).doesNotContainAnyElementsOf(original.lines().toList());
+        assertThat(compose(0, "logs -n 1 --no-log-prefix db")).isEqualTo("world\n");
+    }
+
+    @Test
+    void stopsStartsAndRemovesInDependencyOrder() throws IOException {
+        write(
+                """
+                app: {image: hello, depends_on: {db: {condition: service_started, restart: true}}}
+                db: {image: hello}
+                tool: {image: hello, profiles: [tools]}
+                """);
+        compose(0, "stop");
+        compose(1, "start");
+        compose(0, "--profile tools up -d");
+        assertThat(compose(0, "stop")).endsWith("app\ndb\n");
+        assertThat(compose(0, "stop")).isEqualTo("nothing to do\n");
+        assertThat(compose(0, "ps --services --status exited")).isEqualTo("app\ndb\n");
+        assertThat(compose(0, "start app")).endsWith("db\napp\n");
+        assertThat(compose(0, "restart db")).endsWith("db\napp\n");
+        assertThat(compose(0, "restart --no-deps db")).doesNotContain("app");
+        assertThat(compose(0, "up -d")).isEqualTo("nothing to do\n");
+        compose(5, "stop dv");
+
+        compose(0, "stop --timeout 5 db");
+        compose(0, "rm -f");
+        assertThat(services()).containsExactly("shop_app", "shop_tool");
+        compose(0, "rm -sf tool");
+        assertThat(services()).containsExactly("shop_app");
+    }
+
     @Test
     void withoutARestartPolicyAnExitIsFinalButADrainIsNot() throws IOException {
         write("web: {image: hello}\nonce: {image: hello}\ncrash: {image: hello, restart: 'no'}");

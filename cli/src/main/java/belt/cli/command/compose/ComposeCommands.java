@@ -16,7 +16,10 @@ public final class ComposeCommands implements Catalog {
                 "compose logs",
                 "compose exec",
                 "compose run",
+                "compose stop",
+                "compose start",
                 "compose restart",
+                "compose rm",
                 "compose rollback",
                 "compose config",
                 "compose build",
@@ -34,6 +37,9 @@ public final class ComposeCommands implements Catalog {
             case "compose logs" -> new ComposeLogs();
             case "compose exec" -> new ComposeExec();
             case "compose run" -> new ComposeRun();
+            case "compose stop" -> new ComposeStop();
+            case "compose start" -> new ComposeStart();
+            case "compose rm" -> new ComposeRm();
             case "compose restart" -> new ComposeRestart();
             case "compose rollback" -> new ComposeRollback();
             case "compose config" -> new ComposeConfig();

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.LogOptions;
+import belt.cli.command.service.LogPrinter;
 import belt.client.ClusterClient;
 import belt.operations.applications.project.DeployedProject;
 
@@ -34,8 +35,13 @@ final class ComposeLogs implements Command {
     public int run(Call call) throws InterruptedException {
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
-        options.printer(call, manager)
-                .printServices(() -> deployed.services(manager, call.arguments()));
+        LogPrinter printer = options.printer(call, manager);
+        if (options.query(call).tail() > 0) {
+            printer.hideTasks(
+                    DeployedProject.replaced(
+                            manager, deployed.services(manager, call.arguments())));
+        }
+        printer.printServices(() -> deployed.services(manager, call.arguments()));
         return Exit.DONE;
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,9 @@ final class ComposePs implements Command {
             Opt.flag("-a, --all").help("include containers that have exited");
     private final Opt<Boolean> services =
             Opt.flag("--services").help("print only the names of services");
+    private final Opt<List<String>> status =
+            Opt.list("--status", "STATE")
+                    .help("list only containers in this state, such as running or exited");
     private final Opt<String> format =
             Opt.text("--format", "TEMPLATE")
                     .help("Docker-style format: json, table … or a template such as {{.Name}}");
@@ -61,7 +65,7 @@ final class ComposePs implements Command {
                                 "compose ps",
                                 "List the containers of a Compose project")
                         .arguments("[SERVICE…]")
-                        .options(all, services, format, Globals.WATCH)
+                        .options(all, services, status, format, Globals.WATCH)
                         .example("belt compose ps", "show each container's node and health")
                         .example("belt compose ps -a", "include containers that have exited")
                         .unrecorded();
@@ -81,7 +85,10 @@ final class ComposePs implements Command {
         for (ServiceSummary service : deployed.services(manager, call.arguments())) {
             Iterator<TaskSummary> tasks =
                     DeployedProject.tasks(manager, service)
-                            .filter(task -> call.has(all) || !task.state().terminal())
+                            .filter(task ->
+                                    call.get(status).isEmpty()
+                                            ? call.has(all) || !task.state().terminal()
+                                            : call.get(status).contains(state(task)))
                             .iterator();
             if (tasks.hasNext()) {
                 names.add(deployed.key(service));
@@ -113,13 +120,7 @@ final class ComposePs implements Command {
                 deployed.key(service),
                 task.image().replaceFirst("@sha256:.*", ""),
                 node,
-                task.stranded()
-                        ? "unknown"
-                        : task.status().exited()
-                                ? "exited"
-                                : task.desired() == TaskState.READY
-                                        ? "restarting"
-                                        : task.stateText(),
+                state(task),
                 deployed.findContainer(task)
                         .map(ContainerDetails::health)
                         .filter(health -> health != ContainerDetails.Health.NONE)
@@ -129,6 +130,16 @@ final class ComposePs implements Command {
                 task.status().error(),
                 Ports.text(service),
                 task.containerId());
+    }
+
+    private static String state(TaskSummary task) {
+        if (task.stranded()) {
+            return "unknown";
+        }
+        if (task.status().exited() || task.state() == TaskState.SHUTDOWN) {
+            return "exited";
+        }
+        return task.desired() == TaskState.READY ? "restarting" : task.stateText();
     }
 
     private static View<Row> view() {

@@ -6,22 +6,23 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.model.ContainerReuse;
 import belt.model.ServiceSpec;
 import belt.operations.applications.project.DeployedProject;
-import belt.operations.applications.project.OneOff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 
 /// `belt compose restart`.
 final class ComposeRestart implements Command {
-    private final Opt<Boolean> noDeps = Opt.flag("--no-deps").hide();
+    private final Opt<Boolean> noDeps =
+            Opt.flag("--no-deps").help("do not restart dependents that have restart: true");
+    private final Opt<Duration> timeout = ComposeStop.timeoutOption("-t");
     private final ProjectOptions project = new ProjectOptions();
 
     @Override
@@ -32,27 +33,31 @@ final class ComposeRestart implements Command {
                                 "compose restart",
                                 "Restart the services of a Compose project")
                         .arguments("[SERVICE…]")
-                        .options(noDeps)
+                        .options(noDeps, timeout)
                         .example("belt compose restart", "restart all services")
                         .example("belt compose restart web", "restart one service")
                         .note(
-                                "The containers are replaced, so only data in volumes is kept. To apply changes to files, including bind-mounted files, run belt compose up.");
+                                "The containers and their files are kept. To apply changes to files, including bind-mounted files, run belt compose up.");
         return project.addTo(spec);
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        project.requireUnambiguousCluster(call);
-        DeployedProject deployed = project.deployed(call);
-        ClusterClient manager = call.apis().manager().client();
+        var selected =
+                ServiceSelection.of(
+                        call,
+                        project,
+                        call.has(noDeps)
+                                ? ServiceSelection.Related.NONE
+                                : ServiceSelection.Related.RESTARTING_DEPENDENTS);
+        DeployedProject deployed = selected.deployed();
+        ClusterClient manager = selected.manager();
         List<ServiceSummary> services =
-                deployed.services(manager, call.arguments()).stream()
+                selected.services().stream()
                         .filter(each ->
-                                !OneOff.isOne(each.spec())
-                                        && (each.schedule().isEmpty()
-                                                || !call.arguments().isEmpty()))
-                        // dependencies were created first
-                        .sorted(Comparator.comparing(ServiceSummary::createdAt))
+                                each.schedule().isEmpty()
+                                        || each.spec().stopped()
+                                        || call.arguments().contains(deployed.key(each)))
                         .toList();
         if (services.stream()
                 .flatMap(each -> each.spec().container().projectMounts().stream())
@@ -64,7 +69,9 @@ final class ComposeRestart implements Command {
         new ForeignWriters(manager, call.out())
                 .check(services.stream().map(each -> each.spec().forceUpdated()).toList());
         Forecast forecast = Forecast.of(manager);
-        services.forEach(each -> forecast.changeService(each.id(), ServiceSpec::forceUpdated));
+        services.stream()
+                .filter(each -> !ContainerReuse.appliesTo(each.spec()))
+                .forEach(each -> forecast.changeService(each.id(), ServiceSpec::forceUpdated));
         return Execution.of(
                         call,
                         services,
@@ -73,7 +80,7 @@ final class ComposeRestart implements Command {
                                         "service",
                                         each.name(),
                                         Phrase.note(
-                                                "new containers, with the deployed settings and files")))
+                                                "restart with the deployed settings and files")))
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
@@ -81,14 +88,14 @@ final class ComposeRestart implements Command {
                         new RelocationGuard(call, forecast.result()),
                         RelocationGuard::confirmUpdate)
                 .run(() -> {
-                    for (ServiceSummary service : services) {
-                        manager.services().change(service.id(), ServiceSpec::forceUpdated);
-                        deployed.awaitUp(List.of(service.name()), List.of(service.name()));
-                        call.out()
-                                .result(
-                                        Result.of("service", service.name(), "restarted"),
-                                        deployed.key(service));
-                    }
+                    deployed.lifecycle()
+                            .start(
+                                    services,
+                                    selected.graph().withoutConditions(),
+                                    call.find(timeout).orElse(null),
+                                    selected.report(call, "restarted"));
+                    deployed.warnOfDifferences(
+                            services.stream().map(ServiceSummary::name).toList());
                 });
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -34,6 +35,7 @@ public final class LogPrinter {
     private final boolean prefixed;
     private final PrintStream out;
     private final PrintStream err;
+    private final Set<String> hiddenTasks = ConcurrentHashMap.newKeySet();
     private final Map<String, String> taskNames = new ConcurrentHashMap<>();
     private final Map<String, ServiceSummary> servicesById = new ConcurrentHashMap<>();
     private final Map<String, NodeSummary> nodesById = new ConcurrentHashMap<>();
@@ -49,6 +51,10 @@ public final class LogPrinter {
         this.prefixed = prefixed;
         this.out = out;
         this.err = err;
+    }
+
+    public void hideTasks(Set<String> ids) {
+        hiddenTasks.addAll(ids);
     }
 
     public void printTask(String id) {
@@ -171,6 +177,9 @@ public final class LogPrinter {
     }
 
     private void printLine(LogStream.Line line) {
+        if (hiddenTasks.contains(line.taskId())) {
+            return;
+        }
         String prefix =
                 prefixed ? taskNames.computeIfAbsent(line.taskId(), this::name) + "    | " : "";
         PrintStream to = line.error() ? err : out;

@@ -6,11 +6,11 @@ import belt.operations.workspace.invocation.RequestProblem;
 import java.math.BigDecimal;
 
 /// Numbers as service options have them.
-final class Numbers {
+public final class Numbers {
     private Numbers() {}
 
     /// A whole number from 0.
-    static Long count(String text) {
+    public static Long count(String text) {
         try {
             long number = Long.parseLong(text);
             if (number >= 0) {

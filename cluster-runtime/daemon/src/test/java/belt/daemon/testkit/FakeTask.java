@@ -124,7 +124,8 @@ public final class FakeTask {
                     new ContainerStatus("exec-" + work.id(), Long.parseLong(real), exitCode),
                     List.of());
         }
-        String container = Sha256.ofText(work.id().value());
+        String inherited = work.task().container();
+        String container = inherited.isEmpty() ? Sha256.ofText(work.id().value()) : inherited;
         return new Observation(
                 new ContainerStatus(container, isRunning() ? PID : 0, exitCode), List.of());
     }

@@ -22,7 +22,7 @@ final class DependsOn {
                     Map.of(
                             "condition", Shape.oneOf(STARTED, "service_healthy", COMPLETED),
                             "required", Shape.FLAG,
-                            "restart", Shape.IGNORED));
+                            "restart", Shape.FLAG));
 
     private final Map<String, JsonObject> services;
     private final List<String> notices;

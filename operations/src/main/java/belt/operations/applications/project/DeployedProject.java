@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,10 @@ public final class DeployedProject {
         this.polling = polling;
         this.convergence = convergence;
         this.out = out;
+    }
+
+    public ProjectLifecycle lifecycle() {
+        return new ProjectLifecycle(apis, polling, convergence, out);
     }
 
     public String key(ServiceSummary service) {
@@ -104,6 +109,27 @@ public final class DeployedProject {
                 .sorted(Comparator.comparing(TaskSummary::createdAt))
                 .forEach(task -> newest.put(TaskName.slotOf(task), task));
         return List.copyOf(newest.values());
+    }
+
+    /// The IDs of the ended tasks whose containers have been replaced.
+    public static Set<String> replaced(ClusterClient manager, List<ServiceSummary> services) {
+        TaskSamples samples = manager.tasks().samples(services, Map.of());
+        var ids = new HashSet<String>();
+        for (ServiceSummary service : services) {
+            List<TaskSummary> tasks =
+                    samples.of(service).stream()
+                            .filter(task -> !task.containerId().isEmpty())
+                            .toList();
+            Set<String> current =
+                    newest(tasks, service).stream()
+                            .map(TaskSummary::containerId)
+                            .collect(Collectors.toSet());
+            tasks.stream()
+                    .filter(task ->
+                            task.state().terminal() && !current.contains(task.containerId()))
+                    .forEach(task -> ids.add(task.id()));
+        }
+        return ids;
     }
 
     /// The names of the services with a task that has ended and is not replaced.
@@ -170,15 +196,6 @@ public final class DeployedProject {
             }
         }
         return containers;
-    }
-
-    /// Waits until the containers have started, and warns about those that have failed already.
-    ///
-    /// @param changed the names of the services that were just created or updated
-    public void awaitUp(Collection<String> services, Collection<String> changed)
-            throws InterruptedException {
-        convergence.awaitUp(services, changed);
-        warnOfDifferences(changed);
     }
 
     /// Warns about services that have exited, and about differences from Compose.
