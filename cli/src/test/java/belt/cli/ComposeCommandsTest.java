@@ -166,6 +166,8 @@ class ComposeCommandsTest {
         assertThat(compose(0, "stop")).endsWith("app\ndb\n");
         assertThat(compose(0, "stop")).isEqualTo("nothing to do\n");
         assertThat(compose(0, "ps --services --status exited")).isEqualTo("app\ndb\n");
+        run.belt(0, "why", "shop_db");
+        assertThat(run.out).contains("it is stopped");
         assertThat(compose(0, "start app")).endsWith("db\napp\n");
         assertThat(compose(0, "restart db")).endsWith("db\napp\n");
         assertThat(compose(0, "restart --no-deps db")).doesNotContain("app");

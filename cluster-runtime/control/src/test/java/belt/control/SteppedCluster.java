@@ -4,6 +4,7 @@ import belt.control.loop.LoopDriver;
 import belt.control.slot.ImagePreparer;
 import belt.control.slot.TaskMoves;
 import belt.model.Availability;
+import belt.model.ContainerStatus;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -51,6 +52,9 @@ public final class SteppedCluster {
 
     /// Images whose tasks fail as soon as they run.
     public final Set<String> crashingImages = new HashSet<>();
+
+    /// Whether a running task reports a container, which has the ID of the task.
+    public boolean reportsContainers;
 
     /// Those of the present leader.
     public TaskMoves moves = new TaskMoves();
@@ -280,7 +284,12 @@ public final class SteppedCluster {
     }
 
     private Action.TaskReport report(Task task, TaskState state, String error) {
+        ContainerStatus container =
+                reportsContainers && (state == TaskState.RUNNING || state == TaskState.FAILED)
+                        ? new ContainerStatus(
+                                task.id().value(), 1, state == TaskState.FAILED ? 1 : 0)
+                        : null;
         return new Action.TaskReport(
-                task.number(), state, clock.instant(), "", error, null, List.of());
+                task.number(), state, clock.instant(), "", error, container, List.of());
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The volumes of one engine.
@@ -168,6 +169,17 @@ public final class VolumeCatalog {
     ///
     /// @throws BeltException.Conflict if another container refers to it
     public void remove(String name) throws InterruptedException {
+        removeTaskContainers(name, _ -> true);
+        api.delete("/volumes/" + EngineApi.encode(name));
+    }
+
+    /// Removes the task containers that mount a volume and have exited.
+    public void removeExitedTasks(String name) throws InterruptedException {
+        removeTaskContainers(name, "exited"::equals);
+    }
+
+    private void removeTaskContainers(String name, Predicate<String> state)
+            throws InterruptedException {
         String filters =
                 EngineApi.json()
                         .valueToTree(
@@ -179,9 +191,10 @@ public final class VolumeCatalog {
                         .toString();
         for (JsonNode container :
                 get("/containers/json?all=1&filters=" + EngineApi.encode(filters))) {
-            api.delete("/containers/" + container.path("Id").asText() + "?v=1");
+            if (state.test(container.path("State").asText())) {
+                api.delete("/containers/" + container.path("Id").asText() + "?v=1");
+            }
         }
-        api.delete("/volumes/" + EngineApi.encode(name));
     }
 
     private JsonNode get(String path) throws InterruptedException {

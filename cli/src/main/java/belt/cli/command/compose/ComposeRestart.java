@@ -67,7 +67,7 @@ final class ComposeRestart implements Command {
                             "a restart does not upload changes to bind-mounted files; to upload them, run belt compose up -d");
         }
         new ForeignWriters(manager, call.out())
-                .check(services.stream().map(each -> each.spec().forceUpdated()).toList());
+                .check(services.stream().map(each -> each.spec().restarted()).toList());
         Forecast forecast = Forecast.of(manager);
         services.stream()
                 .filter(each -> !ContainerReuse.appliesTo(each.spec()))

@@ -53,7 +53,7 @@ final class ComposeStart implements Command {
         List<ServiceSummary> services =
                 ProjectLifecycle.startable(selected.manager(), selected.services());
         new ForeignWriters(selected.manager(), call.out())
-                .check(services.stream().map(each -> each.spec().forceUpdated()).toList());
+                .check(services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         services,

@@ -194,6 +194,8 @@ public final class VolumeStaging {
                     EngineVolume target =
                             catalog.create(volume, copy.metadata().labels(), Map.of());
                     removeStoppedUsers(volume);
+                    // Their files, such as a write-ahead log, belong to the previous data.
+                    catalog.removeExitedTasks(volume);
                     retainContent(target, false);
                     // The identity takes effect with the rename: see identityOf.
                     new IdentityFile(identity, false).write(target.mountpoint());

@@ -14,6 +14,7 @@ import belt.agent.testing.PrivateEngine;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
+import belt.api.TaskMessage.AssignedTask;
 import belt.core.RandomId;
 import belt.engine.ContainerState;
 import belt.linux.NetNamespace;
@@ -135,6 +136,49 @@ class ContainerIT {
                                         + " {{.Config.Labels.tier}}",
                                 "web.1." + task);
         assertThat(seen.strip()).isEqualTo("33554432 500000000 50 web front");
+    }
+
+    @Test
+    void aLaterTaskContinuesTheContainerEvenIfBeltdRestartsInBetween() throws Exception {
+        try (var leader = new FakeFiles().with("key", "", "hunter2")) {
+            node.close();
+            node = newNode(leader.files);
+            ServiceSpec spec =
+                    Specs.withFiles(
+                            shell("cat /run/secrets/key >>/runs; exit $(wc -c </runs)"),
+                            List.of(Specs.file("key", "key")),
+                            List.of());
+            String first = RandomId.next();
+            node.run(first, spec);
+            String container = node.await(first, TaskState.FAILED).containerId();
+            AssignedTask next = Specs.task(task, TaskState.READY);
+            node.assign(
+                    spec,
+                    new AssignedTask(
+                            next.id(),
+                            next.serviceId(),
+                            next.specVersion(),
+                            next.slot(),
+                            next.desired(),
+                            List.of(),
+                            container,
+                            null));
+            node.await(task, TaskState.READY);
+            node.remove(first);
+            node.close();
+            node = newNode(leader.files);
+
+            node.run(task, spec);
+
+            TaskStatus status = node.await(task, TaskState.FAILED);
+            assertThat(status.containerId()).isEqualTo(container);
+            assertThat(status.error()).isEqualTo("task: non-zero exit (14)");
+            Wait.until(
+                    "no files",
+                    () ->
+                            !Files.exists(leader.folder.resolve(task))
+                                    && !Files.isSymbolicLink(leader.folder.resolve(first)));
+        }
     }
 
     @Test

@@ -95,6 +95,8 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
                 .find(wanted.service())
                 .filter(live ->
                         live.spec().task().equals(wanted.spec().task())
+                                && !live.spec().stopped()
+                                && !wanted.spec().runState().isRestartOf(live.spec().runState())
                                 && new ServiceVolumes(live.spec()).maxTasks() >= wanted.maxTasks())
                 .isEmpty();
     }

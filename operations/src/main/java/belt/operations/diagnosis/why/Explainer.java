@@ -347,6 +347,7 @@ public final class Explainer {
                         : ServiceTasks.ofSlot(service, sample).verdict(clock.instant());
         boolean nowhere =
                 service.spec().mode().isPerNode()
+                        && !service.spec().stopped()
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
                         && !verdict.isFailing()
@@ -359,6 +360,9 @@ public final class Explainer {
                         ? tasks
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
         var reasons = new ArrayList<String>();
+        if (service.spec().stopped()) {
+            reasons.add("it is stopped; belt compose start starts it");
+        }
         verdict.findings().forEach(finding -> reasons.add(finding.text("it")));
         reasons.addAll(Reasons.ofTasks(telling, task -> name(task) + on(task)));
         reasons.addAll(Reasons.ofOmitted(sample.omitted()));
