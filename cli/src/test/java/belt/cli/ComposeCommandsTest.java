@@ -173,6 +173,14 @@ class ComposeCommandsTest {
         assertThat(compose(0, "restart --no-deps db")).doesNotContain("app");
         assertThat(compose(0, "up -d")).isEqualTo("nothing to do\n");
         compose(5, "stop dv");
+        String app = compose(0, "ps -q app");
+        int runs = tasks("app").size();
+        Path file = folder.resolve("compose.yaml");
+        Files.writeString(
+                file, Files.readString(file).replace("db: {image", "db: {user: db, image"));
+        compose(0, "up -d");
+        assertThat(tasks("app")).hasSize(runs + 1);
+        assertThat(compose(0, "ps -q app")).isEqualTo(app);
 
         compose(0, "stop --timeout 5 db");
         compose(0, "rm -f");

@@ -8,6 +8,7 @@ import belt.model.state.StackReleases;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ImageLogins;
@@ -146,18 +147,19 @@ public final class Application {
         boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
-                        manager,
-                        planner,
-                        ProjectConverter.withInactiveBackups(
-                                spec,
-                                compose,
-                                name ->
-                                        keepsInactive
-                                                && live.services().stream()
-                                                        .map(ServiceSummary::name)
-                                                        .anyMatch(name::equals)),
-                        live,
-                        new ProjectPlan.Options(recreated, inactive, options));
+                                manager,
+                                planner,
+                                ProjectConverter.withInactiveBackups(
+                                        spec,
+                                        compose,
+                                        name ->
+                                                keepsInactive
+                                                        && live.services().stream()
+                                                                .map(ServiceSummary::name)
+                                                                .anyMatch(name::equals)),
+                                live,
+                                new ProjectPlan.Options(recreated, inactive, options))
+                        .restartingDependents(ServiceGraph.ofRestarts(compose));
         if (restarts == Restarts.WITH_CHANGES && plan.deploysOnlyCompleted(manager)) {
             ProjectPlan edits =
                     withRestarts(Restarts.NEVER).plan(manager, live, options, recreated);

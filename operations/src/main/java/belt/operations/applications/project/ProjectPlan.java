@@ -7,6 +7,7 @@ import belt.model.ServiceVolumes;
 import belt.model.TaskState;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.RunState;
+import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.ClaimStep;
@@ -108,6 +109,33 @@ public record ProjectPlan(
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
     }
 
+    /// Adds restarts for the unchanged services whose dependencies are updated.
+    ///
+    /// @param restarts the relations with `restart: true`
+    public ProjectPlan restartingDependents(ServiceGraph restarts) {
+        var updated = new HashMap<String, ServiceSpec>();
+        for (StackStep step : whole.steps()) {
+            if (step instanceof ServiceStep.UpdateService update
+                    && !update.differences().equals(List.of(ServiceStep.UpdateService.START))) {
+                live.services().stream()
+                        .filter(each -> each.id().equals(update.id()))
+                        .forEach(each -> updated.put(each.name(), each.spec()));
+            }
+        }
+        List<String> deployed = StackPlan.deployed(whole.steps());
+        var steps = new ArrayList<>(whole.steps());
+        for (ServiceSpec service : spec.services().values()) {
+            var before = new HashMap<Dependency, ServiceSpec>();
+            restarts.dependenciesOf(service.name())
+                    .forEach(
+                            each -> before.computeIfAbsent(each, _ -> updated.get(each.service())));
+            if (!before.isEmpty() && !service.job() && !deployed.contains(service.name())) {
+                steps.add(new ServiceStep.RestartDependent(service.name(), before));
+            }
+        }
+        return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);
+    }
+
     /// Whether the plan deploys services, and the containers of all of them have exited successfully.
     public boolean deploysOnlyCompleted(ClusterClient manager) {
         List<String> names = StackPlan.deployed(whole.steps());
@@ -195,6 +223,11 @@ public record ProjectPlan(
                                                     .anyMatch(each ->
                                                             spec.dependencies(each)
                                                                     .contains(wait.dependency()));
+                            case ServiceStep.RestartDependent restart ->
+                                    deployed.contains(restart.name())
+                                            && restart.before().keySet().stream()
+                                                    .anyMatch(each ->
+                                                            deployed.contains(each.service()));
                             case ServiceStep.RerunJob rerun ->
                                     deployed.contains(rerun.job().name());
                             case ServiceStep.RemoveService removal ->

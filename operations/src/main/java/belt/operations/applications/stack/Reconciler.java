@@ -24,7 +24,7 @@ public final class Reconciler {
         public List<Phrase> lines() {
             List<Phrase> lines = SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
             return lines.isEmpty() && spec.runState().isRestartOf(live.runState())
-                    ? List.of(Phrase.of("service.start", "start again"))
+                    ? List.of(ServiceStep.UpdateService.START)
                     : lines;
         }
 

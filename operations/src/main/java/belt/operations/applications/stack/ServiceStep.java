@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.ContainerReuse;
 import belt.model.PortConfig;
 import belt.model.PublishMode;
 import belt.model.ServiceSpec;
@@ -15,6 +16,7 @@ import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Steps that change a stack's services or wait for them.
@@ -119,6 +121,9 @@ public sealed interface ServiceStep extends StackStep {
         /// The plan line for an unchanged spec, which resumes a paused update when it is sent again.
         public static final Phrase RESUME = Phrase.of("service.resume", "resume the paused update");
 
+        /// The plan line for an unchanged service that is stopped or has exited.
+        public static final Phrase START = Phrase.of("service.start", "start again");
+
         @Override
         public PlannedChange planned() {
             if (ownership instanceof PartialOwnership) {
@@ -156,6 +161,37 @@ public sealed interface ServiceStep extends StackStep {
         @Override
         public void applyTo(Forecast forecast) {
             forecast.changeService(id, _ -> spec);
+        }
+    }
+
+    /// Restarts a service if the deployment has replaced a dependency that has `restart: true`.
+    ///
+    /// @param before those dependencies, with their specs before the deployment
+    record RestartDependent(String name, Map<Dependency, ServiceSpec> before)
+            implements ServiceStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "service",
+                    name,
+                    Phrase.of("service.restart-dependent", "restart if a dependency is replaced"));
+        }
+
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.keepCreated();
+            boolean replaced = false;
+            for (var each : before.entrySet()) {
+                ServiceSpec now = run.manager().services().require(each.getKey().service()).spec();
+                if (!ContainerReuse.isSameDefinition(each.getValue(), now)) {
+                    new Await(each.getKey(), true, List.of(name)).execute(run);
+                    replaced = true;
+                }
+            }
+            if (replaced) {
+                run.manager().services().change(name, ServiceSpec::restarted);
+                run.await(new Dependency(name, Dependency.Condition.SERVICE_UP, true), true);
+            }
         }
     }
 
