@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// One Docker Engine on its Unix socket. Calls block and belong on virtual threads; interrupting a caller closes its
@@ -28,6 +29,9 @@ public final class DockerEngine implements AutoCloseable {
     private final EngineApi api;
     private volatile @Nullable JsonNode knownVersion;
     private final Duration brief;
+
+    /// Held while a placeholder network exists; see {@link #startAgain}.
+    private final ReentrantLock placeholder = new ReentrantLock();
 
     /// From the latest {@link #facts}, which a node reads before it receives tasks.
     private volatile String defaultLogDriver = "";
@@ -174,6 +178,34 @@ public final class DockerEngine implements AutoCloseable {
     /// Starts a container; has no effect if it runs.
     public void start(String id) throws InterruptedException {
         api.post("/containers/" + id + "/start", null);
+    }
+
+    /// Starts a container that has been reconnected. The ID of its first network is fixed in its `NetworkMode`, and recent engines refuse to
+    /// start it unless that resolves, even if it has left that network. A temporary network with the ID as its name satisfies them.
+    public void startAgain(String id) throws InterruptedException {
+        String mode = api.get("/containers/" + id + "/json").at("/HostConfig/NetworkMode").asText();
+        if (!mode.matches("[0-9a-f]{64}") || networks().find(mode).equals(Optional.of(mode))) {
+            start(id);
+            return;
+        }
+        placeholder.lockInterruptibly();
+        try {
+            if (networks().find(mode).isEmpty()) {
+                api.post(
+                        "/networks/create",
+                        EngineApi.json()
+                                .createObjectNode()
+                                .put("Name", mode)
+                                .put("ConfigOnly", true));
+            }
+            try {
+                start(id);
+            } finally {
+                networks().remove(mode);
+            }
+        } finally {
+            placeholder.unlock();
+        }
     }
 
     /// Stops a container as {@link #stop(String)} does, and starts it again.

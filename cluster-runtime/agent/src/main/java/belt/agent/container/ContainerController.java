@@ -316,7 +316,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     private boolean startOnce(String id) throws InterruptedException {
         try {
-            engine.start(id);
+            if (creator.equals(work.id())) {
+                engine.start(id);
+            } else {
+                engine.startAgain(id);
+            }
             return true;
         } catch (BeltException.Unreachable e) {
             throw e;
