@@ -28,11 +28,13 @@ import belt.api.TaskMessage;
 import belt.api.TaskMessage.Assignments;
 import belt.api.VolumeMessage;
 import belt.model.NodeDescription;
+import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -165,6 +167,11 @@ public final class Agent implements AutoCloseable {
     /// The tasks that run now.
     public List<RunningTask> running() {
         return tasks.running();
+    }
+
+    /// The spec of a task on this node, which may have ended.
+    public Optional<ServiceSpec> findSpec(TaskId task) {
+        return tasks.findSpec(task);
     }
 
     /// The number of tasks on this node.

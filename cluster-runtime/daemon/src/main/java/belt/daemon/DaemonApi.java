@@ -3,6 +3,7 @@ package belt.daemon;
 import belt.daemon.api.DaemonDisk;
 import belt.daemon.api.DaemonLogs;
 import belt.daemon.api.DaemonMetrics;
+import belt.daemon.api.DaemonNeeds;
 import belt.daemon.api.DaemonNode;
 import belt.daemon.api.ForwardingTls;
 import belt.daemon.config.DaemonConfig;
@@ -18,6 +19,7 @@ import belt.http.server.Listener;
 import belt.http.server.Router;
 import belt.http.swarm.node.NodeDiskApi;
 import belt.http.swarm.node.OwnInfo;
+import belt.http.swarm.node.PruneApi;
 import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
@@ -103,7 +105,9 @@ record DaemonApi(
                         clock,
                         runtime.containerNetworks(node),
                         background);
-        new NodeDiskApi(new DaemonDisk(runtime.volumes())).addTo(router);
+        var disk = new DaemonDisk(runtime.volumes());
+        new NodeDiskApi(disk).addTo(router);
+        new PruneApi(engine, new DaemonNeeds(node, disk, runtime.images()), clock).addTo(router);
         return router;
     }
 }

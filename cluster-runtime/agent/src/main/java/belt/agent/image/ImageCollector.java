@@ -83,7 +83,7 @@ final class ImageCollector {
         if (used.isEmpty()) {
             return;
         }
-        Set<String> needed = needed(used.get().references());
+        Set<String> needed = needed(engine, used.get().references());
         removeCopies(copy -> !needed.contains(copy.key()), LOW);
         List<UnusedImages.Unused> unused =
                 UnusedImages.of(engine.images().list(), store.list(), needed);
@@ -136,7 +136,8 @@ final class ImageCollector {
         }
     }
 
-    private Set<String> needed(List<String> references) throws InterruptedException {
+    static Set<String> needed(DockerEngine engine, List<String> references)
+            throws InterruptedException {
         var ids = new HashSet<>(engine.images().ofContainers());
         for (String reference : references) {
             if (ClusterImage.isDigest(reference)) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -245,6 +246,25 @@ public final class NodeImages {
                 using(NodeImageProblem.UNAVAILABLE, () -> exchange().fetcher().require(digest));
             }
         }
+    }
+
+    /// The IDs of the engine's images that containers, services or saved releases use.
+    ///
+    /// @throws BeltException.Unreachable without a leader
+    public Set<String> needed() throws InterruptedException {
+        List<String> references =
+                exchange()
+                        .leader()
+                        .require(
+                                ImageMessage.ListUsedImages::new,
+                                ImageMessage.UsedImages.class,
+                                _ -> true)
+                        .references();
+        Set<String> ids = ImageCollector.needed(engine, references);
+        for (String reference : references) {
+            engine.findImage(engineName(reference)).ifPresent(ids::add);
+        }
+        return ids;
     }
 
     public ProjectFiles projectFiles() {

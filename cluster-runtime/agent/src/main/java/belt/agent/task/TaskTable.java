@@ -168,6 +168,14 @@ public final class TaskTable implements AutoCloseable {
         }
     }
 
+    /// The spec of a task on this node, which may have ended.
+    public Optional<ServiceSpec> findSpec(TaskId id) {
+        return allRunners().stream()
+                .filter(runner -> runner.id().equals(id))
+                .map(runner -> runner.work().spec())
+                .findFirst();
+    }
+
     /// The controller of a task on this node, for its log.
     public Optional<Controller> findController(TaskId id) {
         lock.lock();

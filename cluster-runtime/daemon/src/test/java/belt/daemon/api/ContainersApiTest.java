@@ -82,7 +82,7 @@ class ContainersApiTest {
                     case "/containers/json" -> "[" + String.join(",", containers.values()) + "]";
                     case "/containers/web/json" ->
                             "{'Id':'" + ID + "','Name':'/web','Config':{'Labels':{}}}";
-                    case "/networks/prune" -> "{'NetworksDeleted':null}";
+
                     case "/networks" -> "[{'Id':'engine-shop','Labels':{}}]";
                     case "/networks/engine-shop/connect", "/networks/engine-shop/disconnect" ->
                             refusing ? "" : "{}";

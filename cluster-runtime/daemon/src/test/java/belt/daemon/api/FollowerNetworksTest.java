@@ -42,9 +42,7 @@ class FollowerNetworksTest {
             throws IOException {
         String answer = "[]";
         String status = "200 OK";
-        if (head.contains("/networks/prune")) {
-            answer = "{\"NetworksDeleted\":null}";
-        } else if (head.contains("/networks/")) {
+        if (head.contains("/networks/")) {
             status = "404 Not Found";
             answer = "{\"message\":\"no such network\"}";
         } else if (head.contains("/containers/create")) {

@@ -15,6 +15,7 @@ import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,8 +65,18 @@ class NetworksApiTest {
                     case "/networks" -> "[{'Name':'bridge','Id':'b1','Labels':{}}," + stand + "]";
                     case "/networks/e1" -> stand;
                     case "/networks/create" -> "{'Id':'local'}";
-                    case String prune when prune.startsWith("/networks/prune") ->
-                            "{'NetworksDeleted':['old']}";
+                    case String list when list.contains("dangling") ->
+                            Stream.of(
+                                            "'Id':'e1','Labels':{'belt.network':'x'}",
+                                            "'Id':'o1','Name':'old'",
+                                            "'Id':'k1','Labels':{'keep':''}")
+                                    .map(each ->
+                                            "{'Scope':'local','Created':'2026-01-01T00:00:00+01:00',"
+                                                    + each
+                                                    + "}")
+                                    .toList()
+                                    .toString();
+                    case "/networks/o1" -> "{}";
                     default -> "";
                 };
         if (target.equals("/networks/create")) {
@@ -150,14 +161,18 @@ class NetworksApiTest {
 
     @Test
     void pruningLeavesTheEnginesStandInsAlone() throws Exception {
-        assertThat(ask("POST", "/networks/prune", ""))
+        assertThat(
+                        ask(
+                                "POST",
+                                "/networks/prune?filters="
+                                        + URLEncoder.encode("{\"label!\":[\"keep\"]}", UTF_8),
+                                ""))
                 .contains("\"NetworksDeleted\":[\"old\",\"shop\"]");
         assertThat(engine.heads())
-                .anyMatch(each ->
-                        each.startsWith(
-                                "POST /networks/prune?filters="
-                                        + URLEncoder.encode(
-                                                "{\"label!\":[\"belt.network\"]}", UTF_8)));
+                .filteredOn(each -> each.startsWith("DELETE"))
+                .singleElement()
+                .asString()
+                .contains("/networks/o1");
     }
 
     @Test

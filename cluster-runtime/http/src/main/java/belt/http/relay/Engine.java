@@ -108,6 +108,11 @@ public final class Engine {
         return ask("POST", target, null);
     }
 
+    /// As {@link #post}, for a DELETE.
+    public Answer delete(String target) throws IOException {
+        return ask("DELETE", target, null);
+    }
+
     /// Sends one request over a connection, and closes it.
     static Answer ask(Upstream upstream, RequestHead head, @Nullable ByteBuffer body)
             throws IOException {

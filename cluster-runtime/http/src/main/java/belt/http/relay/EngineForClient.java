@@ -1,5 +1,6 @@
 package belt.http.relay;
 
+import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.IOException;
@@ -26,5 +27,13 @@ public record EngineForClient(Engine engine, Exchange client) {
                 engine.connect(),
                 credentials == null ? head : head.header(CREDENTIALS, credentials),
                 null);
+    }
+
+    /// @throws ApiError 400 if the engine is too old for the query of the client's request
+    public void requireSupportedQuery() throws IOException {
+        ApiVersion known = engine.versions().newest();
+        if (known.compareTo(client.version()) < 0) {
+            var _ = OlderEngineQuery.translate(client, known);
+        }
     }
 }

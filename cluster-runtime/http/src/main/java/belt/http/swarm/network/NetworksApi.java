@@ -15,6 +15,7 @@ import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.http.swarm.node.EnginePrune;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -29,6 +30,7 @@ import belt.spec.json.JsonWriter;
 import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -280,16 +282,9 @@ public final class NetworksApi {
         }
         List<Json> removed = new ArrayList<>();
         if (engine.isConfigured()) {
-            String filters = Filters.parse(exchange, PRUNE_FILTERS).with("label!", LABEL).text();
-            Engine.Answer answer = engine.post("/networks/prune?filters=" + encode(filters));
-            if (answer.status() != 200) {
-                exchange.send(answer.status(), "application/json", answer.bytes());
-                return;
-            }
-            if (answer.json() instanceof Json.Obj(var members)
-                    && members.get("NetworksDeleted") instanceof Json.Arr(var names)) {
-                removed.addAll(names);
-            }
+            removed.addAll(
+                    new EnginePrune(engine, Filters.parse(exchange, PRUNE_FILTERS), Instant.now())
+                            .networks(LABEL));
         }
         gate.ask(
                         "POST",
