@@ -41,6 +41,8 @@ final class ComposeStop implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        // BELT_TIMEOUT still limits the wait, and is not a default for this option.
+        Duration stopTimeout = call.given(timeout) ? call.get(timeout) : null;
         var selected = ServiceSelection.of(call, project, ServiceSelection.Related.NONE);
         List<ServiceSummary> services =
                 ProjectLifecycle.stoppable(selected.manager(), selected.services());
@@ -57,7 +59,7 @@ final class ComposeStop implements Command {
                                 .stop(
                                         services,
                                         selected.graph(),
-                                        call.find(timeout).orElse(null),
+                                        stopTimeout,
                                         selected.report(call, "stopped")));
     }
 }
