@@ -200,6 +200,10 @@ public final class ClusterClient implements AutoCloseable {
         return new DocumentClient(api);
     }
 
+    public AdoptionClient adoption(String project) {
+        return new AdoptionClient(api, project);
+    }
+
     public DiskClient disk() {
         return new DiskClient(api);
     }

@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.model.BindStatus;
 import belt.model.ClaimChange;
+import belt.model.ComposeContainer;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
@@ -47,10 +48,13 @@ final class VolumeDocuments {
                         .toList(),
                 report.texts("Retained"),
                 report.texts("Paths"),
-                report.has("Writers")
+                report.has("Writers") || report.has("ComposeContainers")
                         ? new VolumeWriters(
                                 writers(report.objects("Writers")),
-                                writers(report.objects("PreexistingWriters")))
+                                writers(report.objects("PreexistingWriters")),
+                                report.objects("ComposeContainers").stream()
+                                        .map(VolumeDocuments::container)
+                                        .toList())
                         : null);
     }
 
@@ -94,6 +98,25 @@ final class VolumeDocuments {
                                         user.text("Project"),
                                         user.text("Checkout"),
                                         user.text("Origin")))
+                        .toList());
+    }
+
+    private static ComposeContainer container(JsonObject json) {
+        return new ComposeContainer(
+                json.text("ID"),
+                json.text("Name"),
+                json.text("Project"),
+                json.text("Service"),
+                json.number("Replica"),
+                json.text("Image"),
+                json.text("ImageID"),
+                json.text("State"),
+                json.objects("Mounts").stream()
+                        .map(each ->
+                                new ComposeContainer.Data(
+                                        each.text("Source"),
+                                        each.text("Target"),
+                                        each.flag("Writable")))
                         .toList());
     }
 }

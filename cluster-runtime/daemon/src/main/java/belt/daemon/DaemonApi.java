@@ -17,6 +17,7 @@ import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
 import belt.http.server.Router;
+import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.node.NodeDiskApi;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.swarm.node.PruneApi;
@@ -108,6 +109,7 @@ record DaemonApi(
         var disk = new DaemonDisk(runtime.volumes());
         new NodeDiskApi(disk).addTo(router);
         new PruneApi(engine, new DaemonNeeds(node, disk, runtime.images()), clock).addTo(router);
+        runtime.adoptions().ifPresent(adoptions -> new AdoptionApi(adoptions).addTo(router));
         return router;
     }
 }

@@ -1,5 +1,6 @@
 package belt.daemon;
 
+import belt.agent.adoption.NodeAdoptions;
 import belt.agent.backup.BackupExecutor;
 import belt.agent.backup.BackupSession;
 import belt.agent.container.ContainerExecutor;
@@ -20,12 +21,14 @@ import belt.agent.timer.SharedTimer;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
 import belt.api.NetworkMessage;
+import belt.daemon.api.DaemonAdoptions;
 import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
+import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -156,6 +159,30 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Optional<EngineVolumes> volumes() {
         return Optional.ofNullable(volumes);
+    }
+
+    @Override
+    public Optional<AdoptionApi.Adoptions> adoptions() {
+        return engine == null || images == null
+                ? Optional.empty()
+                : Optional.of(
+                        new DaemonAdoptions(
+                                new NodeAdoptions(engine, stateDir.resolve("adoptions")),
+                                images,
+                                () ->
+                                        Thread.ofVirtual()
+                                                .name("describe")
+                                                .start(this::describeNow)));
+    }
+
+    private void describeNow() {
+        try {
+            if (describer.refresh()) {
+                onChange.run();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

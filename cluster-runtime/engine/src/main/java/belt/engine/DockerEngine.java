@@ -99,6 +99,10 @@ public final class DockerEngine implements AutoCloseable {
         return new VolumeCatalog(api);
     }
 
+    public ComposeCatalog compose() {
+        return new ComposeCatalog(api);
+    }
+
     /// Its images.
     public EngineImages images() {
         return new EngineImages(api);

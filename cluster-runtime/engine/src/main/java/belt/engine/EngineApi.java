@@ -135,6 +135,18 @@ final class EngineApi implements AutoCloseable {
         return new Stream(execute("POST", path, request));
     }
 
+    void put(String path, byte[] archive) throws InterruptedException {
+        execute(
+                        "PUT",
+                        path,
+                        Request.builder()
+                                .method("PUT")
+                                .path(path)
+                                .putHeader("Content-Type", "application/x-tar")
+                                .bodyBytes(archive))
+                .close();
+    }
+
     /// A streamed response.
     record Stream(Response response) implements AutoCloseable {
         InputStream body() {

@@ -7,12 +7,21 @@ import java.util.function.Predicate;
 ///
 /// @param running includes paused and restarting containers
 /// @param preexisting the writers that shared data with another project before the node first enforced the rule
-public record VolumeWriters(List<VolumeWriter> running, List<VolumeWriter> preexisting) {
+/// @param compose the containers of Docker Compose, including the stopped ones
+public record VolumeWriters(
+        List<VolumeWriter> running,
+        List<VolumeWriter> preexisting,
+        List<ComposeContainer> compose) {
     public static final VolumeWriters NONE = new VolumeWriters(List.of(), List.of());
 
     public VolumeWriters {
         running = List.copyOf(running);
         preexisting = List.copyOf(preexisting);
+        compose = List.copyOf(compose);
+    }
+
+    public VolumeWriters(List<VolumeWriter> running, List<VolumeWriter> preexisting) {
+        this(running, preexisting, List.of());
     }
 
     /// The containers outside a service's project that write to its data, unless the service allows that.

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.operations.access.AccessWiring;
+import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
@@ -62,7 +63,13 @@ public final class ApplicationsWiring {
                 context.out(),
                 context.access(),
                 imageBuilds(logins.sendable()),
-                () -> stackRun(logins));
+                () -> stackRun(logins),
+                this::adopter);
+    }
+
+    public Adopter adopter() {
+        return new Adopter(
+                access.apis(), convergence(), this::project, context.interrupts(), context.out());
     }
 
     /// For images that need no credentials.

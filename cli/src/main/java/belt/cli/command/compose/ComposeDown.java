@@ -7,14 +7,18 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
+import belt.core.BeltException;
 import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectVolumes;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
 import belt.operations.workspace.invocation.Risk;
@@ -65,6 +69,10 @@ final class ComposeDown implements Command {
                             "-t has no effect: each container gets the stop_grace_period with which it was deployed (10s by default)");
         }
         ClusterClient manager = call.apis().manager().client();
+        Adopter adopter = new ApplicationsWiring(call.invocation()).adopter();
+        if (adopter.findUnfinished(name).isPresent()) {
+            return undoAdoption(call, name, adopter);
+        }
         LiveStack live = LiveStack.of(manager);
         var removal = ProjectRemoval.of(name, live, selection(call, name, manager));
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
@@ -188,5 +196,27 @@ final class ComposeDown implements Command {
 
     private static boolean includes(Set<String> names, String volume) {
         return names.stream().anyMatch(name -> ServiceVolumes.matches(name, volume));
+    }
+
+    private int undoAdoption(Call call, String name, Adopter adopter) throws InterruptedException {
+        if (call.has(volumes) || !call.arguments().isEmpty()) {
+            throw new BeltException.Refused(
+                            StackProblem.ADOPTION,
+                            "the adoption of project "
+                                    + name
+                                    + " is unfinished, so it can only be resumed or undone as a whole")
+                    .withRemedy("belt compose down");
+        }
+        return Execution.of(
+                        call,
+                        PlannedChange.update(
+                                "project",
+                                name,
+                                Phrase.of(
+                                        "adopt.undo",
+                                        "undo the unfinished adoption, and restore the containers of Docker Compose")))
+                .namingCluster()
+                .showing(call.out()::announce)
+                .run(() -> adopter.undo(name));
     }
 }

@@ -9,6 +9,7 @@ import belt.cli.command.service.RouteReport;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.DeploymentPorts;
@@ -25,6 +26,7 @@ import belt.provider.PortRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
@@ -76,16 +78,20 @@ public final class DeployRun {
                         .guarded(() -> deployment.confirmDataChanges(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
+        Optional<Adoption> adoption = Adoption.findIn(plan);
+        adoption.ifPresent(each -> execution.asking(each.question()));
         return questions
                 .apply(execution)
                 .exit(() -> {
                     ports.closeAbandoned(lock(call));
-                    // A rollback is short, and finishes its current step after Ctrl-C.
+                    // After Ctrl-C, a rollback finishes its current step, and an adoption is
+                    // undone.
                     try (var _ =
                             plan.isRollback()
                                     ? call.interrupts()
                                             .during("belt stack rollback " + plan.stack())
-                                    : null) {
+                                    : adoption.map(_ -> call.interrupts().during(call.again()))
+                                            .orElse(null)) {
                         deployment.execute(plan, guard.relocation().reassignments());
                     }
                     openedPorts = ports.update(this::askToOpen, lock(call));

@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.agent.bind.AdoptedContent;
 import belt.core.Durations;
 import belt.core.RandomId;
 import belt.model.ProjectMount;
@@ -129,7 +130,7 @@ final class Capture {
         // du reports an error if a file vanishes, and still prints the total.
         String kibibytes =
                 restic.programs()
-                        .run("du", "-sk", data.toString())
+                        .run("du", "-sk", new AdoptedContent(data).find().orElse(data).toString())
                         .out()
                         .replaceFirst("(?s)\\D.*", "");
         long diskBytes = kibibytes.isEmpty() ? bytes : Long.parseLong(kibibytes) * 1024;
@@ -155,7 +156,7 @@ final class Capture {
         Instant flushed =
                 inMemory ? Instant.MIN : restic.programs().clock().instant().minus(TIME_MARGIN);
         restic.programs()
-                .run("sync", "-f", data.toString())
+                .run("sync", "-f", new AdoptedContent(data).find().orElse(data).toString())
                 .require("flushing volume " + member.volume());
         Programs.Result live =
                 restic.runWhenUnlocked(

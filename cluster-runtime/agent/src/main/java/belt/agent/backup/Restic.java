@@ -1,8 +1,11 @@
 package belt.agent.backup;
 
 import belt.core.Deadline;
+import belt.core.shell.VolumeView;
+import belt.model.ProjectMount;
 import belt.model.setting.BackupSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +46,20 @@ record Restic(
 
     Programs.Result run(Path directory, List<String> arguments)
             throws IOException, InterruptedException {
-        return programs.run(directory, command(owner, List.of(), arguments));
+        var command = new ArrayList<String>();
+        // A backup runs in the volume's directory.
+        Path data = directory.resolve("_data");
+        if (Files.isSymbolicLink(data.resolve(ProjectMount.CONTENT))) {
+            command.addAll(
+                    List.of(
+                            "sh",
+                            "-c",
+                            VolumeView.function().text() + "in_volume_view \"$@\"",
+                            "sh",
+                            data.toString()));
+        }
+        command.addAll(command(owner, List.of(), arguments));
+        return programs.run(directory, command);
     }
 
     Programs.Result runToFile(Path output, String... arguments)

@@ -1,5 +1,7 @@
 package belt.agent.backup;
 
+import belt.agent.bind.AdoptedContent;
+import belt.model.ProjectMount;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -15,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A summary of a directory tree that changes when a file in it changes.
@@ -80,6 +83,18 @@ record TreeState(long bytes, long fingerprint) {
                             throws IOException {
                         if (Thread.currentThread().isInterrupted()) {
                             throw new InterruptedIOException();
+                        }
+                        Optional<Path> original =
+                                attributes.isSymbolicLink()
+                                                && path.endsWith("_data/" + ProjectMount.CONTENT)
+                                                && path.getNameCount() <= root.getNameCount() + 1
+                                        ? new AdoptedContent(
+                                                        Objects.requireNonNull(path.getParent()))
+                                                .find()
+                                        : Optional.empty();
+                        if (original.isPresent()) {
+                            walk(original.get(), visitor);
+                            return FileVisitResult.CONTINUE;
                         }
                         try {
                             visitor.visit(

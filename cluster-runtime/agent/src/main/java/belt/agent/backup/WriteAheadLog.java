@@ -12,7 +12,7 @@ import java.util.Map;
 ///
 /// The log is a header and a series of frames, each with one page. A frame is valid if it has the header's salt and continues the running
 /// checksum. The last frame of a transaction has the new size of the database.
-final class WriteAheadLog {
+public final class WriteAheadLog {
     private static final int HEADER_BYTES = 32;
     private static final int FRAME_HEADER_BYTES = 24;
     private static final int MAX_PAGE_BYTES = 65536;
@@ -22,7 +22,7 @@ final class WriteAheadLog {
 
     private WriteAheadLog() {}
 
-    static void apply(Path log, Path database) throws IOException {
+    public static void apply(Path log, Path database) throws IOException {
         try (var in = new RandomAccessFile(log.toFile(), "r");
                 var out = new RandomAccessFile(database.toFile(), "rw")) {
             if (in.length() <= HEADER_BYTES) {

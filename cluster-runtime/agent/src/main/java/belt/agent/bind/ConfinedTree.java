@@ -1,11 +1,15 @@
 package belt.agent.bind;
 
 import belt.core.Sha256;
+import belt.linux.Command;
 import belt.model.DatabaseFiles;
+import belt.model.ProjectMount;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,11 +21,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.security.DigestInputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -74,27 +80,36 @@ record ConfinedTree(Path root) {
                 });
     }
 
-    /// Atomically moves an entry from the same file system into the tree.
+    /// Atomically moves an entry into the tree.
     void moveIn(Path from, String path) throws IOException {
-        at(
-                path,
-                (parent, name) -> {
-                    parent.move(from.toAbsolutePath(), parent, name);
-                    return true;
-                });
+        try {
+            at(
+                    path,
+                    (parent, name) -> {
+                        parent.move(from.toAbsolutePath(), parent, name);
+                        return true;
+                    });
+        } catch (AtomicMoveNotSupportedException _) {
+            crossFileSystems(path, from, true);
+        }
     }
 
     /// Moves an entry within the tree. The directory of the destination must exist.
     void move(String from, String to) throws IOException {
-        at(
-                from,
-                (source, name) ->
-                        at(
-                                to,
-                                (target, newName) -> {
-                                    source.move(name, target, newName);
-                                    return true;
-                                }));
+        try {
+            at(
+                    from,
+                    (source, name) ->
+                            at(
+                                    to,
+                                    (target, newName) -> {
+                                        source.move(name, target, newName);
+                                        return true;
+                                    }));
+        } catch (AtomicMoveNotSupportedException _) {
+            boolean inward = findOriginal(to).isPresent();
+            crossFileSystems(inward ? to : from, locate(inward ? from : to), inward);
+        }
     }
 
     /// Creates the missing directories above a path.
@@ -175,8 +190,7 @@ record ConfinedTree(Path root) {
     }
 
     boolean hasOwnerOf(TreeEntry entry) throws IOException {
-        return Files.readAttributes(
-                        root.resolve(entry.path()), "unix:uid,gid", LinkOption.NOFOLLOW_LINKS)
+        return Files.readAttributes(locate(entry.path()), "unix:uid,gid", LinkOption.NOFOLLOW_LINKS)
                 .equals(Map.of("uid", entry.uid(), "gid", entry.gid()));
     }
 
@@ -230,8 +244,76 @@ record ConfinedTree(Path root) {
         if (Stream.of(path.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
             throw new IOException("invalid path " + path);
         }
-        try (DirectoryStream<Path> top = Files.newDirectoryStream(root)) {
-            return descend((SecureDirectoryStream<Path>) top, Path.of(path), operation);
+        Path start = root;
+        Path relative = Path.of(path);
+        Path original = findOriginal(path).orElse(null);
+        if (original != null) {
+            start = Objects.requireNonNull(original.getParent());
+            relative = start.relativize(locate(path));
+        }
+        try (DirectoryStream<Path> top = Files.newDirectoryStream(start)) {
+            return descend((SecureDirectoryStream<Path>) top, relative, operation);
+        }
+    }
+
+    /// The {@link AdoptedContent} that contains a path. This is the only link that is followed.
+    private Optional<Path> findOriginal(String path) throws IOException {
+        return Path.of(path).startsWith(ProjectMount.CONTENT)
+                ? new AdoptedContent(root).find()
+                : Optional.empty();
+    }
+
+    private Path locate(String path) throws IOException {
+        return findOriginal(path)
+                .map(original -> Path.of(original + path.substring(ProjectMount.CONTENT.length())))
+                .orElse(root.resolve(path));
+    }
+
+    /// Adopted content may be on another file system. Entries then pass through a temporary directory there, so that they still appear and
+    /// disappear in one step.
+    private void crossFileSystems(String path, Path outside, boolean inward) throws IOException {
+        Path original =
+                findOriginal(path)
+                        .orElseThrow(() ->
+                                new IOException("cannot move " + path + " to another file system"));
+        Path transit =
+                Files.createTempDirectory(
+                        Files.isDirectory(original) ? original : original.resolveSibling("."),
+                        ".belt-");
+        Path entry = transit.resolve("entry");
+        try {
+            if (inward) {
+                relocate(outside, entry);
+            }
+            at(
+                    path,
+                    (parent, name) -> {
+                        parent.move(inward ? entry : name, parent, inward ? name : entry);
+                        return true;
+                    });
+            if (!inward) {
+                relocate(entry, outside);
+            }
+        } finally {
+            if (inward || Files.notExists(entry, LinkOption.NOFOLLOW_LINKS)) {
+                Staging.delete(transit);
+            }
+        }
+    }
+
+    private static void relocate(Path from, Path to) throws IOException {
+        try {
+            Command.of("mv", "-T", from.toString(), to.toString())
+                    .within(Duration.ofHours(1))
+                    .output();
+            if (Files.isRegularFile(to, LinkOption.NOFOLLOW_LINKS)) {
+                try (FileChannel file = FileChannel.open(to, LinkOption.NOFOLLOW_LINKS)) {
+                    file.force(true);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("moving " + from + " was interrupted", e);
         }
     }
 

@@ -62,7 +62,7 @@ public final class ProjectFiles {
                     mounts.add(mount);
                 } else if (mount.isNamedVolume()) {
                     Path data = fill(mount, volume -> volume.seed(files, user));
-                    mounts.addAll(supportsSubpaths() ? List.of(mount) : asBind(mount, data));
+                    mounts.addAll(mountsSubpath(data) ? List.of(mount) : asBind(mount, data));
                 } else {
                     mounts.add(mount.withSource(readOnlySource(files, user).toString()));
                 }
@@ -80,10 +80,33 @@ public final class ProjectFiles {
             if (files.isPresent() && mount.isNamedVolume()) {
                 try {
                     Path data = fill(mount, volume -> volume.provide(files.get(), user));
-                    if (!supportsSubpaths()) {
+                    if (!mountsSubpath(data)) {
                         // The engine resolves a bind only now, and the volume may have changed.
                         bindSource(mount, data);
                     }
+                } catch (IOException | InvalidPathException e) {
+                    throw failure(mount, e);
+                }
+            }
+        }
+    }
+
+    /// Records the spec's files as the base of later merges into {@link AdoptedContent}. Leaves the content unchanged.
+    public void recordBaseline(ContainerSpec spec) throws InterruptedException {
+        for (Mount mount : spec.mounts()) {
+            ProjectMount files = find(spec, mount).orElse(null);
+            if (files != null
+                    && mount.isNamedVolume()
+                    && files.filePaths().isEmpty()
+                    && engine.volumes().find(mount.source()).isPresent()) {
+                try {
+                    fill(
+                            mount,
+                            volume -> {
+                                if (Shipped.read(volume.data()).equals(Shipped.NONE)) {
+                                    volume.provide(files, new FileUser("adoption", 0, false));
+                                }
+                            });
                 } catch (IOException | InvalidPathException e) {
                     throw failure(mount, e);
                 }
@@ -132,12 +155,16 @@ public final class ProjectFiles {
         return mount.volume() == null ? "" : mount.volume().subpath();
     }
 
-    private boolean supportsSubpaths() throws InterruptedException {
+    /// The engine refuses a subpath that leads out of the volume.
+    private boolean mountsSubpath(Path data) throws IOException, InterruptedException {
+        if (new AdoptedContent(data).find().isPresent()) {
+            return false;
+        }
         String version = engine.facts().apiVersion();
         return Integer.parseInt(version.substring(version.indexOf('.') + 1)) >= SUBPATH_API;
     }
 
-    /// For engines before 26. The volume itself is mounted too, because moves, backups and pruning ask the engine which containers use it.
+    /// For adopted content and engines before 26. The volume itself is mounted too, because moves, backups and pruning ask the engine which containers use it.
     static List<Mount> asBind(Mount mount, Path data) throws IOException {
         Path source = bindSource(mount, data);
         return List.of(
@@ -153,7 +180,13 @@ public final class ProjectFiles {
 
     private static Path bindSource(Mount mount, Path data) throws IOException {
         Path source = data.toRealPath().resolve(subpath(mount));
-        if (!source.equals(source.toRealPath())) {
+        Optional<Path> original = new AdoptedContent(data).find();
+        if (original.isPresent()) {
+            Path nested = Path.of(ProjectMount.CONTENT).relativize(Path.of(subpath(mount)));
+            if (!original.get().toRealPath().resolve(nested).equals(source.toRealPath())) {
+                throw new IOException(original.get().resolve(nested) + " contains a symbolic link");
+            }
+        } else if (!source.equals(source.toRealPath())) {
             throw new IOException(
                     subpath(mount)
                             + " contains a symbolic link, which requires Docker Engine 26 or later");

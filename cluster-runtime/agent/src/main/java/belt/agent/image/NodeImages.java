@@ -329,6 +329,11 @@ public final class NodeImages {
                 });
     }
 
+    /// Keeps an image that the engine has, and returns its digest.
+    public String store(String id) throws InterruptedException {
+        return using(NodeImageProblem.BAD_ARCHIVE, () -> adopt(id));
+    }
+
     /// The paths of an image's `VOLUME` instructions.
     ///
     /// @param pull whether to pull the image from its registry if the node lacks it

@@ -114,7 +114,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                             send.test(
                                             new VolumeMessage.VolumeList(
                                                     request.number(),
-                                                    volumes.list().withWriters(volumes.writers())))
+                                                    volumes.list().withWriters(volumes.survey())))
                                     && !isSettled(volumes));
         }
     }

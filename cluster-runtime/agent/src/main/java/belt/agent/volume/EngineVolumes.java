@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.engine.ComposeCatalog;
 import belt.engine.DockerEngine;
 import belt.engine.EngineVolume;
 import belt.engine.VolumeCatalog;
@@ -19,6 +20,7 @@ import java.util.Set;
 /// The volumes of a Docker Engine and their identities. A daemon has one instance, so that all parts share one lock.
 public final class EngineVolumes implements LocalVolumes {
     private final VolumeCatalog catalog;
+    private final ComposeCatalog compose;
     private final VolumeStorage storage;
     private final VolumeListing listing;
     private final WriterListing writers;
@@ -27,6 +29,7 @@ public final class EngineVolumes implements LocalVolumes {
 
     public EngineVolumes(DockerEngine engine, InstantSource clock) {
         catalog = engine.volumes();
+        compose = engine.compose();
         storage = new VolumeStorage(catalog);
         listing = new VolumeListing(catalog, storage);
         writers = new WriterListing(catalog, storage);
@@ -56,6 +59,12 @@ public final class EngineVolumes implements LocalVolumes {
     @Override
     public VolumeWriters writers() throws InterruptedException {
         return writers.list();
+    }
+
+    @Override
+    public VolumeWriters survey() throws InterruptedException {
+        VolumeWriters found = writers.list();
+        return new VolumeWriters(found.running(), found.preexisting(), compose.containers());
     }
 
     /// The staged and retained copies.

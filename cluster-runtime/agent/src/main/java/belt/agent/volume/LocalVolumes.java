@@ -44,4 +44,9 @@ public interface LocalVolumes {
     default boolean isExpiryDue() throws InterruptedException {
         return false;
     }
+
+    /// The writers, together with the containers of Docker Compose.
+    default VolumeWriters survey() throws InterruptedException {
+        return writers();
+    }
 }

@@ -1,6 +1,8 @@
 package belt.agent.volume;
 
+import belt.agent.bind.AdoptedContent;
 import belt.core.AtomicFile;
+import belt.core.StackLabel;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
 import belt.engine.EngineVolume;
@@ -44,8 +46,9 @@ final class WriterListing {
         for (EngineVolume volume : binds.isEmpty() ? List.<EngineVolume>of() : catalog.list()) {
             for (VolumeWriter bind : binds) {
                 if (VolumeStorage.dataOf(volume)
-                        .filter(data -> (bind.source() + "/").startsWith(data + "/"))
-                        .isPresent()) {
+                                .filter(data -> (bind.source() + "/").startsWith(data + "/"))
+                                .isPresent()
+                        || isFormerOwner(bind, volume)) {
                     writers.add(
                             new VolumeWriter(
                                     volume.name(),
@@ -105,5 +108,19 @@ final class WriterListing {
                 .filter(writers -> !writers.stream().allMatch(writers.getFirst()::isSameProject))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /// Whether Docker Compose has started a project again on a directory that was adopted from it.
+    private static boolean isFormerOwner(VolumeWriter bind, EngineVolume volume) {
+        try {
+            return !bind.task()
+                    && bind.service().startsWith(volume.labels().get(StackLabel.NAME) + "_")
+                    && new AdoptedContent(volume.mountpoint())
+                            .find()
+                            .filter(Path.of(bind.source()).toRealPath()::startsWith)
+                            .isPresent();
+        } catch (IOException _) {
+            return false;
+        }
     }
 }

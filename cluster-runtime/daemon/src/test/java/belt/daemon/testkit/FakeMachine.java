@@ -14,6 +14,7 @@ import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
+import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.model.EngineDescription;
 import belt.model.Location;
@@ -64,6 +65,7 @@ public final class FakeMachine {
     private volatile Runnable changed = () -> {};
     private volatile Platform platform = new Platform("x86_64", "linux");
     private volatile boolean keepsImages;
+    private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
     private volatile Optional<LocalVolumes> disk = Optional.empty();
 
     FakeMachine(String name, FakeExecutor executor) {
@@ -153,6 +155,11 @@ public final class FakeMachine {
     /// What it finds on its disk whenever it looks; nothing unless set.
     public FakeMachine holding(Supplier<NodeVolumes> content) {
         disk = Optional.of(new ListedVolumes(content));
+        return this;
+    }
+
+    public FakeMachine adopting(AdoptionApi.Adoptions node) {
+        adoptions = Optional.of(node);
         return this;
     }
 
@@ -277,6 +284,11 @@ public final class FakeMachine {
         @Override
         public Consumer<NetworkMessage.IngressTable> forwarder() {
             return _ -> {};
+        }
+
+        @Override
+        public Optional<AdoptionApi.Adoptions> adoptions() {
+            return adoptions;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package belt.http.dto;
 
 import belt.model.BindStatus;
+import belt.model.ComposeContainer;
 import belt.model.FileConflict;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
@@ -57,6 +58,9 @@ public final class VolumeJson {
         if (writers != null && !writers.running().isEmpty()) {
             json.array("Writers", writers.running(), VolumeJson::writeWriter);
             json.array("PreexistingWriters", writers.preexisting(), VolumeJson::writeWriter);
+        }
+        if (writers != null && !writers.compose().isEmpty()) {
+            json.array("ComposeContainers", writers.compose(), VolumeJson::writeContainer);
         }
     }
 
@@ -118,6 +122,28 @@ public final class VolumeJson {
         json.object(o -> {
             o.text("Path", conflict.path());
             o.textIfAny("Copy", conflict.copy());
+        });
+    }
+
+    private static void writeContainer(JsonWriter json, ComposeContainer container) {
+        json.object(o -> {
+            o.text("ID", container.id());
+            o.text("Name", container.name());
+            o.text("Project", container.project());
+            o.text("Service", container.service());
+            o.number("Replica", container.replica());
+            o.text("Image", container.image());
+            o.text("ImageID", container.imageId());
+            o.text("State", container.state());
+            o.array("Mounts", container.mounts(), VolumeJson::writeMount);
+        });
+    }
+
+    private static void writeMount(JsonWriter json, ComposeContainer.Data mount) {
+        json.object(o -> {
+            o.text("Source", mount.source());
+            o.text("Target", mount.target());
+            o.flag("Writable", mount.writable());
         });
     }
 }

@@ -35,6 +35,7 @@ public final class ResourceTypes {
                     MirrorPart.KIND,
                     NodeCertificate.KIND,
                     NodeVolumes.KIND,
+                    OpenAdoption.KIND,
                     OperationRecord.KIND,
                     PortUse.KIND,
                     ProxySettings.KIND,

@@ -5,6 +5,8 @@ import belt.client.ServiceSummary;
 import belt.model.Dialect;
 import belt.model.ServiceName;
 import belt.model.state.StackReleases;
+import belt.operations.applications.adoption.Adoption;
+import belt.operations.applications.adoption.ExistingProject;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectReader;
@@ -25,6 +27,7 @@ import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,6 +41,7 @@ public final class Application {
         NEVER
     }
 
+    private final Reporter out;
     private final Compose compose;
     private final StackSpec spec;
     private final ImageLogins logins;
@@ -45,11 +49,13 @@ public final class Application {
     private final Restarts restarts;
 
     private Application(
+            Reporter out,
             Compose compose,
             StackSpec spec,
             ImageLogins logins,
             StackPlanner planner,
             Restarts restarts) {
+        this.out = out;
         this.compose = compose;
         this.spec = spec;
         this.logins = logins;
@@ -86,6 +92,7 @@ public final class Application {
                             Images.LoginScope.STORED);
         }
         return new Application(
+                out,
                 compose,
                 spec,
                 logins,
@@ -114,11 +121,11 @@ public final class Application {
 
     /// @param pulls replaces the pull policies of the files, by service name
     public Application withPulls(Map<String, PullPolicy> pulls) {
-        return new Application(compose, spec.withPulls(pulls), logins, planner, restarts);
+        return new Application(out, compose, spec.withPulls(pulls), logins, planner, restarts);
     }
 
     public Application withRestarts(Restarts when) {
-        return new Application(compose, spec, logins, planner, when);
+        return new Application(out, compose, spec, logins, planner, when);
     }
 
     /// The steps for a cluster that does not exist yet.
@@ -144,13 +151,16 @@ public final class Application {
                 compose.inactiveServices().stream()
                         .map(key -> ServiceName.of(spec.name(), key))
                         .collect(Collectors.toSet());
+        Optional<ExistingProject> existing =
+                ExistingProject.find(manager, spec, live, inactive, out);
         boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
                                 manager,
-                                planner,
+                                existing.map(each -> planner.adopting(each.binds(spec)))
+                                        .orElse(planner),
                                 ProjectConverter.withInactiveBackups(
-                                        spec,
+                                        existing.map(each -> each.applyTo(spec)).orElse(spec),
                                         compose,
                                         name ->
                                                 keepsInactive
@@ -160,6 +170,9 @@ public final class Application {
                                 live,
                                 new ProjectPlan.Options(recreated, inactive, options))
                         .restartingDependents(ServiceGraph.ofRestarts(compose));
+        if (existing.isPresent()) {
+            return Adoption.addTo(plan, existing.get());
+        }
         if (restarts == Restarts.WITH_CHANGES && plan.deploysOnlyCompleted(manager)) {
             ProjectPlan edits =
                     withRestarts(Restarts.NEVER).plan(manager, live, options, recreated);

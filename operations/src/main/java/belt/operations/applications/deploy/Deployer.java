@@ -4,6 +4,8 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.adoption.Adopter;
+import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
@@ -29,9 +31,16 @@ public final class Deployer {
     private final Access access;
     private final ImageBuilds builds;
     private final Supplier<StackRun> runs;
+    private final Supplier<Adopter> adopter;
 
     public Deployer(
-            Apis apis, Reporter out, Access access, ImageBuilds builds, Supplier<StackRun> runs) {
+            Apis apis,
+            Reporter out,
+            Access access,
+            ImageBuilds builds,
+            Supplier<StackRun> runs,
+            Supplier<Adopter> adopter) {
+        this.adopter = adopter;
         this.apis = apis;
         this.out = out;
         this.access = access;
@@ -57,6 +66,7 @@ public final class Deployer {
     public Deployment check(List<StackPlan> plans, Collection<ServiceSpec> defined, Nodes nodes)
             throws InterruptedException {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
+        Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
         if (nodes.exist()) {
             ClusterClient manager = apis.recentManager();
             checkRole(manager, all);
@@ -72,7 +82,7 @@ public final class Deployer {
                 builds.check(all.builds());
             }
         }
-        return new Deployment(plans, runs.get(), nodes);
+        return new Deployment(plans, runs.get(), nodes, adopter);
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

@@ -1,20 +1,27 @@
 package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
+import belt.operations.applications.adoption.Adopter;
+import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Plans that have passed the checks of {@link Deployer}. Used once, by one thread.
 public final class Deployment {
     private final List<StackPlan> plans;
     private final StackRun run;
+    private final Supplier<Adopter> adopter;
     private final Deployer.Nodes nodes;
 
-    Deployment(List<StackPlan> plans, StackRun run, Deployer.Nodes nodes) {
+    Deployment(
+            List<StackPlan> plans, StackRun run, Deployer.Nodes nodes, Supplier<Adopter> adopter) {
+        this.adopter = adopter;
         this.plans = List.copyOf(plans);
         this.run = run;
         this.nodes = nodes;
@@ -25,7 +32,9 @@ public final class Deployment {
     public void prepare() throws InterruptedException {
         if (nodes.exist() && !nodes.change()) {
             for (StackPlan plan : plans) {
-                run.inspectExistingImages(plan);
+                if (Adoption.findIn(plan).isEmpty()) {
+                    run.inspectExistingImages(plan);
+                }
             }
         }
     }
@@ -43,6 +52,14 @@ public final class Deployment {
             throws InterruptedException {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
+        }
+        Optional<Adoption> adoption = Adoption.findIn(plan);
+        if (adoption.isPresent()) {
+            adopter.get().execute(adoption.get(), plan.reassigning(reassignments), run);
+            return;
+        }
+        if (!nodes.exist() || nodes.change()) {
+            adopter.get().requireNothingToAdopt(plan);
         }
         plan.reassigning(reassignments).execute(run);
     }

@@ -85,7 +85,7 @@ public final class BuiltImages {
         return builders.architectures(build.source(), build.constraints(), dataNodes, current);
     }
 
-    ClusterImage nameOf(BuildSource source) {
+    public ClusterImage nameOf(BuildSource source) {
         return source.storedImage(this::digestOf);
     }
 

@@ -46,7 +46,7 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
 
     /// @param deployed the services that are created or updated
     /// @param defined all services of the application; those that are not deployed only cause warnings
-    /// @param removed the names of the services that the command removes
+    /// @param removed the names of the services that the command removes, and of the other containers that it stops
     /// @throws BeltException.Refused if a new task of a deployed service could not start
     public void check(
             Collection<ServiceSpec> deployed,
@@ -68,7 +68,8 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
                                 ? node.equals(claims.get(volume))
                                 : services.stream().anyMatch(each -> each.lists(volume));
         for (Sharing sharing : find(services, holders(services, claims), claimedOn)) {
-            if (!(sharing.writer().task() && removed.contains(sharing.writer().service()))) {
+            VolumeWriter writer = sharing.writer();
+            if (!removed.contains(writer.task() ? writer.service() : writer.container())) {
                 report(
                         sharing,
                         deployed.contains(sharing.service().spec())

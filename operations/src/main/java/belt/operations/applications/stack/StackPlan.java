@@ -174,7 +174,9 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// @param defined the stack's services, including the unchanged ones
     /// @throws BeltException.Refused if a step would start a task beside such a container
     public void checkWriters(ClusterClient manager, Reporter out, Collection<ServiceSpec> defined) {
-        new ForeignWriters(manager, out).check(services().toList(), defined, removed());
+        var stopped = new HashSet<>(removed());
+        steps.forEach(step -> stopped.addAll(step.stoppedContainers()));
+        new ForeignWriters(manager, out).check(services().toList(), defined, stopped);
     }
 
     public boolean isRollback() {

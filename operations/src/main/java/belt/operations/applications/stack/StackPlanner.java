@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.bind.BindState;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.service.JobStart;
@@ -30,15 +31,26 @@ public final class StackPlanner {
     private final Reporter out;
     private final Images images;
     private final ProjectContext project;
+    private final AdoptedBinds adopted;
 
     public StackPlanner(Reporter out, Images images) {
         this(out, images, ProjectContext.NONE);
     }
 
     public StackPlanner(Reporter out, Images images, ProjectContext project) {
+        this(out, images, project, AdoptedBinds.NONE);
+    }
+
+    private StackPlanner(
+            Reporter out, Images images, ProjectContext project, AdoptedBinds adopted) {
+        this.adopted = adopted;
         this.project = project;
         this.out = out;
         this.images = images;
+    }
+
+    public StackPlanner adopting(AdoptedBinds binds) {
+        return new StackPlanner(out, images, project, binds);
     }
 
     /// @throws BeltException if the cluster would refuse a step
@@ -48,7 +60,9 @@ public final class StackPlanner {
         StackBinds binds =
                 StackBinds.of(
                         PortExposure.resolve(stack, all, out),
-                        BindState.read(manager, all.services(), stack.source().binds()),
+                        adopted.addTo(
+                                BindState.read(manager, all.services(), stack.source().binds()),
+                                stack.name()),
                         out);
         binds.checkNodes(manager, out);
         return binds.addTo(

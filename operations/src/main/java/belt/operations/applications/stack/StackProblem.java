@@ -17,6 +17,9 @@ public enum StackProblem implements ProblemCode {
             "stack.migration-running",
             "Deploy again when the job has finished, or increase --timeout"),
     NO_RELEASE("stack.no-earlier-release", "Deploy the earlier version from its files"),
+    ADOPTION(
+            "stack.cannot-adopt",
+            "Deploy the same files and profiles that Docker Compose uses on the server"),
     CANNOT_RESTORE(
             "stack.cannot-roll-back",
             "Fix the reported problem, or deploy the earlier version from its files"),

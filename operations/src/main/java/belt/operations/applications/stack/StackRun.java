@@ -275,7 +275,7 @@ public final class StackRun {
 
     /// The node on which a new service starts because it shares a host with others.
     Optional<NodeSummary> findFirstNode(ServiceSpec spec) throws InterruptedException {
-        if (!HostGroups.appliesTo(spec)) {
+        if (!HostGroups.appliesTo(spec) || !spec.settings().firstNode().isEmpty()) {
             return Optional.empty();
         }
         if (firstNodes == null) {

@@ -5,6 +5,7 @@ import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.spec.json.SpecCodec;
+import java.util.List;
 import java.util.Optional;
 
 /// One step of a {@link StackPlan}. Most steps are grouped by what they change, as in {@link ServiceStep} and {@link ClaimStep}.
@@ -53,5 +54,10 @@ public interface StackStep extends Step<StackRun> {
 
         @Override
         public void execute(StackRun run) {}
+    }
+
+    /// The names of the containers outside the cluster that are stopped before any task starts.
+    default List<String> stoppedContainers() {
+        return List.of();
     }
 }

@@ -1,6 +1,7 @@
 package belt.operations.data.volume;
 
 import belt.core.shell.ShellScript;
+import belt.core.shell.VolumeView;
 import belt.provision.ssh.RemoteCommand;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ enum MoveScript {
 
     String text(List<String> arguments) {
         return "export LC_ALL=C PATH=\"$PATH:/usr/sbin:/sbin\"\n"
+                + (this == SEND ? VolumeView.function().text() : "")
                 + ShellScript.load(MoveScript.class, file).withArguments(arguments).text();
     }
 }

@@ -4,7 +4,12 @@
 # These are estimates: files may come and go meanwhile.
 set -eu
 cd "$1"
-du -sk . 2>/dev/null | cut -f1
-find . -type f -exec stat -c '%s %b' {} + 2>/dev/null |
+# The content of an adopted bind mount is a link to the original.
+case $(readlink content) in
+*/belt-adopted/*) set -- content ;;
+*) set -- . ;;
+esac
+du -skH "$1" 2>/dev/null | cut -f1
+find -H "$1" -type f -exec stat -c '%s %b' {} + 2>/dev/null |
     awk '{ bytes += $1; hole = $1 - $2 * 512; if (hole >= 4096) holes += hole; if ($2 > blocks) blocks = $2 }
         END { printf "%.0f\n%.0f\n%.0f\n", bytes, holes, blocks * 512 }'

@@ -20,4 +20,4 @@ case ${request%%e*} in
 *S*) set -- ;;
 *) set -- --inplace ;;
 esac
-exec rsync --server --sender "${request#* }" --numeric-ids "$@" . ./
+in_volume_view "$PWD" rsync --server --sender "${request#* }" --numeric-ids "$@" . ./

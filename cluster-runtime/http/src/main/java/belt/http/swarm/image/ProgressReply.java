@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 
 /// The response to long work on an image: a JSON object a line. `Output` has what a build prints; the last line has the result, or `Error` and `Code`.
 /// Empty objects in between show that the node is alive, and end the work when its client has gone.
-final class ProgressReply {
+public final class ProgressReply {
     private static final Duration PULSE = Duration.ofSeconds(1);
 
     @FunctionalInterface
-    interface Work<T> {
+    public interface Work<T> {
         T run(InputStream body, Consumer<String> output) throws InterruptedException;
     }
 
@@ -39,7 +39,7 @@ final class ProgressReply {
     }
 
     /// @param format writes the members of the last line
-    static <T> void of(Exchange exchange, Work<T> work, BiConsumer<JsonWriter, T> format)
+    public static <T> void of(Exchange exchange, Work<T> work, BiConsumer<JsonWriter, T> format)
             throws IOException, InterruptedException {
         InputStream body = exchange.bodyStream();
         var reply = new ProgressReply(exchange.stream(200, "application/x-ndjson"));

@@ -1,0 +1,180 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClientProblem;
+import belt.core.BeltException;
+import belt.daemon.testkit.TestNode;
+import belt.http.swarm.adoption.AdoptionApi;
+import belt.model.AdoptionRequest;
+import belt.model.ComposeContainer;
+import belt.model.ComposeContainer.Data;
+import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
+import belt.model.VolumeWriters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The plan and the order of an adoption, in a real cluster whose node has no engine. `AdoptionIT` tests the node's part.
+@Tag("slow")
+class AdoptionTest {
+    private static final String UP = "compose up -d --pull never";
+    private static final String ANONYMOUS = "a".repeat(64);
+    private static final String PROJECT =
+            """
+            name: shop
+            services:
+              db: {image: "db:2", volumes: ["data:/data", /cache], deploy: {update_config: {monitor: 1ms}}}
+              web: {image: "web:2", depends_on: [db], volumes: ["./uploads:/uploads"], deploy: {update_config: {monitor: 1ms}}}
+            volumes: {data: {}}
+            """;
+
+    @AutoClose private HostedCluster cluster;
+    private final Server server = new Server();
+
+    private final class Server implements AdoptionApi.Adoptions {
+        final List<String> calls = new CopyOnWriteArrayList<>();
+        final List<AdoptionRequest> requests = new CopyOnWriteArrayList<>();
+        volatile Set<String> failing = Set.of();
+        volatile List<ComposeContainer> containers =
+                List.of(
+                        container(
+                                "db",
+                                new Data("shop_data", "/data", true),
+                                new Data(ANONYMOUS, "/cache", true)),
+                        container("web", new Data("/srv/shop/uploads", "/uploads", true)));
+
+        private void call(String name) {
+            calls.add(name + " " + cluster.api().services().list().size());
+            if (failing.contains(name)) {
+                throw new BeltException.OperationFailed(ClientProblem.FAILED, name + " failed");
+            }
+        }
+
+        @Override
+        public String storeImage(String id) {
+            return id;
+        }
+
+        @Override
+        public void prepare(String project, AdoptionRequest request) {
+            requests.add(request);
+        }
+
+        @Override
+        public void recordFiles(ServiceSpec spec) {}
+
+        @Override
+        public void stop(String project) {
+            call("stop");
+        }
+
+        @Override
+        public void finish(String project) {
+            call("finish");
+            containers = List.of();
+        }
+
+        @Override
+        public void undo(String project) {
+            call("undo");
+        }
+    }
+
+    private static ComposeContainer container(String service, Data... mounts) {
+        return new ComposeContainer(
+                service,
+                "shop-" + service + "-1",
+                "shop",
+                service,
+                1,
+                service + ":1",
+                "sha256:" + "1".repeat(64),
+                "running",
+                List.of(mounts));
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = HostedCluster.startAlone();
+        TestNode node = cluster.hosts().nodes().node("node1");
+        node.stop();
+        node.machine()
+                .adopting(server)
+                .holding(() ->
+                        NodeVolumes.NONE.withWriters(
+                                new VolumeWriters(List.of(), List.of(), server.containers)));
+        node.start();
+        cluster.hosts().nodes().awaitReady();
+        cluster.await(
+                "the node answers a survey",
+                () ->
+                        !cluster.api()
+                                .volumes()
+                                .survey(List.of(cluster.node("node1").id()))
+                                .isEmpty());
+    }
+
+    private void write(String text) throws IOException {
+        Files.writeString(cluster.folder().resolve("compose.yaml"), text);
+    }
+
+    @Test
+    void stopsNothingWithoutConsentOrIfDataWouldBeLeftBehind() throws IOException {
+        write(PROJECT.replace("db:2", "db:1"));
+        assertThat(cluster.belt(UP + " --plan").out)
+                .contains(
+                        "keeps image db:1",
+                        "keeps /srv/shop/uploads",
+                        "changes from web:1 to web:2")
+                .doesNotContain("starts empty");
+        BeltRun unattended = cluster.operator();
+        unattended.env.remove("BELT_YES");
+        unattended.belt(10, UP.split(" "));
+        assertThat(cluster.belt(10, UP + " db").err).contains("deployed together");
+
+        write(PROJECT.replace("data: {}", "data: {name: other}"));
+        assertThat(cluster.belt(10, UP).err).contains("has volume shop_data", "would have other");
+        write(PROJECT.replace("depends_on: [db]", "profiles: [site]"));
+        assertThat(cluster.belt(10, UP).err).contains("shop-web-1");
+        assertThat(server.requests).isEmpty();
+        assertThat(server.calls).isEmpty();
+    }
+
+    @Test
+    void isUndoneUntilItIsVerifiedAndFinishedAfterwards() throws IOException {
+        cluster.hosts().nodes().tasks().exit(task -> task.spec().image().equals("web:broken"), 1);
+        write(PROJECT.replace("web:2", "web:broken"));
+        server.failing = Set.of("undo");
+        assertThat(cluster.belt(1, UP).err).contains("is unfinished");
+        server.failing = Set.of("finish");
+        cluster.belt(10, "compose down -v --accept-risk data-loss");
+        cluster.belt("compose down");
+        assertThat(cluster.api().volumes().claims()).isEmpty();
+
+        write(PROJECT);
+        cluster.belt(1, UP);
+        server.failing = Set.of();
+        cluster.belt(UP);
+        assertThat(cluster.belt(UP).out).contains("nothing to do");
+        assertThat(server.calls)
+                .containsExactly("stop 0", "undo 0", "undo 0", "stop 0", "finish 2", "finish 2");
+        AdoptionRequest request = server.requests.getLast();
+        assertThat(request.stages())
+                .map(AdoptionRequest.Stage::containers)
+                .containsExactly(List.of("db"), List.of("web"));
+        assertThat(request.binds())
+                .isEqualTo(Map.of("shop_bind-data-uploads", "/srv/shop/uploads"));
+        assertThat(request.anonymous()).containsValue(ANONYMOUS);
+        assertThat(cluster.api().services().require("shop_db").spec().claims().volumes())
+                .containsAll(request.anonymous().keySet());
+    }
+}

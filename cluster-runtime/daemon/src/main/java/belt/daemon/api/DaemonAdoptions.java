@@ -1,0 +1,45 @@
+package belt.daemon.api;
+
+import belt.agent.adoption.NodeAdoptions;
+import belt.agent.image.NodeImages;
+import belt.http.swarm.adoption.AdoptionApi;
+import belt.model.AdoptionRequest;
+import belt.model.ServiceSpec;
+
+/// Gives the API access to the node's adoptions.
+///
+/// @param routesChanged reports the host's routes, because the leader does not assign subnets that overlap them
+public record DaemonAdoptions(NodeAdoptions adoptions, NodeImages images, Runnable routesChanged)
+        implements AdoptionApi.Adoptions {
+
+    @Override
+    public String storeImage(String id) throws InterruptedException {
+        return images.store(id);
+    }
+
+    @Override
+    public void prepare(String project, AdoptionRequest request) throws InterruptedException {
+        adoptions.prepare(project, request);
+    }
+
+    @Override
+    public void recordFiles(ServiceSpec spec) throws InterruptedException {
+        images.projectFiles().recordBaseline(spec.container());
+    }
+
+    @Override
+    public void stop(String project) throws InterruptedException {
+        adoptions.stop(project);
+        routesChanged.run();
+    }
+
+    @Override
+    public void finish(String project) throws InterruptedException {
+        adoptions.finish(project);
+    }
+
+    @Override
+    public void undo(String project) throws InterruptedException {
+        adoptions.undo(project);
+    }
+}

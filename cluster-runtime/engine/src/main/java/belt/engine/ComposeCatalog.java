@@ -1,0 +1,269 @@
+package belt.engine;
+
+import belt.core.BeltException;
+import belt.core.StackLabel;
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarInput;
+import belt.core.tar.TarOutput;
+import belt.model.ComposeContainer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The containers and networks that Docker Compose has created in one engine.
+public final class ComposeCatalog {
+    private static final String PREFIX = "com.docker.compose.";
+    private static final String PROJECT = PREFIX + "project";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /// No network has this name, so a container that is connected to it cannot start. The engine's error shows the name.
+    private static final String BARRIER = "being-adopted-by-belt.see-belt-help-adoption";
+
+    /// A network that can be created again.
+    ///
+    /// @param definition the request that creates it
+    /// @param connections by container ID: the request that connects the container
+    public record SavedNetwork(String name, String definition, Map<String, String> connections) {}
+
+    private final EngineApi api;
+
+    ComposeCatalog(EngineApi api) {
+        this.api = api;
+    }
+
+    /// The containers of all projects, sorted by name.
+    public List<ComposeContainer> containers() throws InterruptedException {
+        var found = new ArrayList<ComposeContainer>();
+        for (JsonNode each : get("/containers/json?all=1&" + labelled(PROJECT))) {
+            JsonNode labels = each.path("Labels");
+            if (labels.has(PREFIX + "service") && !labels.has("com.docker.swarm.task.id")) {
+                try {
+                    JsonNode details = inspect(each.path("Id").asText());
+                    if (!inheritsLabels(details)) {
+                        found.add(container(details));
+                    }
+                } catch (BeltException.NotFound _) {
+                    // It was removed after it was listed.
+                }
+            }
+        }
+        found.sort(Comparator.comparing(ComposeContainer::name));
+        return found;
+    }
+
+    /// An image that Compose has built passes its project's labels on to any container.
+    private boolean inheritsLabels(JsonNode container) throws InterruptedException {
+        return !container.at("/Config/Labels").has(PREFIX + "config-hash")
+                && get("/images/" + container.path("Image").asText() + "/json")
+                        .at("/Config/Labels")
+                        .has(PROJECT);
+    }
+
+    private static ComposeContainer container(JsonNode json) {
+        var mounts = new ArrayList<ComposeContainer.Data>();
+        for (JsonNode mount : json.path("Mounts")) {
+            String source =
+                    mount.path(mount.path("Type").asText().equals("bind") ? "Source" : "Name")
+                            .asText();
+            if (!source.isEmpty()) {
+                mounts.add(
+                        new ComposeContainer.Data(
+                                source,
+                                mount.path("Destination").asText(),
+                                mount.path("RW").asBoolean()));
+            }
+        }
+        mounts.sort(Comparator.comparing(ComposeContainer.Data::target));
+        JsonNode labels = json.at("/Config/Labels");
+        return new ComposeContainer(
+                json.path("Id").asText(),
+                json.path("Name").asText().replaceFirst("^/", ""),
+                labels.path(PROJECT).asText(),
+                labels.path(PREFIX + "service").asText(),
+                labels.path(PREFIX + "oneoff").asText().equals("True")
+                        ? 0
+                        : labels.path(PREFIX + "container-number").asLong(1),
+                json.at("/Config/Image").asText(),
+                json.path("Image").asText(),
+                json.at("/State/Status").asText(),
+                mounts);
+    }
+
+    /// Uses the container's own signal and timeout.
+    public void stop(String id) throws InterruptedException {
+        api.post("/containers/" + id + "/stop", null);
+    }
+
+    /// Keeps a stopped container from starting, whatever its restart policy.
+    public void block(String id) throws InterruptedException {
+        api.post(
+                "/networks/" + BARRIER + "/connect",
+                naming(id).set("EndpointConfig", EngineApi.json().createObjectNode()));
+    }
+
+    public boolean isBlocked(String id) throws InterruptedException {
+        return endpoints(id).has(BARRIER);
+    }
+
+    /// Copies a file out of a container, unless it is missing or empty.
+    public Optional<TarEntry> copyFile(String id, String path, Path target)
+            throws IOException, InterruptedException {
+        try (EngineApi.Stream archive = api.stream("GET", archive(id, path), Map.of())) {
+            var tar = new TarInput(archive.body());
+            Optional<TarEntry> file =
+                    tar.next().filter(entry -> entry.isFile() && entry.sizeBytes() > 0);
+            if (file.isPresent()) {
+                Files.copy(tar, target, StandardCopyOption.REPLACE_EXISTING);
+            }
+            return file;
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param file what {@link #copyFile} returned for the path
+    public void truncateFile(String id, String path, TarEntry file)
+            throws IOException, InterruptedException {
+        var archive = new ByteArrayOutputStream();
+        var tar = new TarOutput(archive);
+        tar.copyWithOwner(
+                new TarEntry(
+                        file.name(),
+                        file.type(),
+                        file.mode(),
+                        0,
+                        file.modified(),
+                        "",
+                        file.uid(),
+                        file.gid()),
+                InputStream.nullInputStream());
+        tar.finish();
+        api.put(archive(id, String.valueOf(Path.of(path).getParent())), archive.toByteArray());
+    }
+
+    private static String archive(String id, String path) {
+        return "/containers/" + id + "/archive?path=" + EngineApi.encode(path);
+    }
+
+    public void unblock(String id) throws InterruptedException {
+        disconnect(BARRIER, id);
+    }
+
+    /// Keeps the container's anonymous volumes.
+    public void remove(String id) throws InterruptedException {
+        api.delete("/containers/" + id);
+    }
+
+    /// Whether the engine has a container of the cluster's stack with this name.
+    public boolean hasTasks(String stack) throws InterruptedException {
+        return !get("/containers/json?all=1&" + labelled(StackLabel.NAME + "=" + stack)).isEmpty();
+    }
+
+    /// @throws BeltException.Conflict if another running container uses one of the project's networks
+    public List<SavedNetwork> saveNetworks(String project, List<String> containers)
+            throws InterruptedException {
+        var saved = new ArrayList<SavedNetwork>();
+        for (Map.Entry<String, String> each : networks(project).entrySet()) {
+            String name = each.getKey();
+            JsonNode network = get("/networks/" + each.getValue());
+            for (Map.Entry<String, JsonNode> user : network.path("Containers").properties()) {
+                if (!containers.contains(user.getKey())) {
+                    throw new BeltException.Conflict(
+                            EngineProblem.CONFLICT,
+                            "container %s is not part of the project but uses its network %s; disconnect it first"
+                                    .formatted(user.getValue().path("Name").asText(), name));
+                }
+            }
+            var connections = new HashMap<String, String>();
+            for (String id : containers) {
+                if (endpoints(id).path(name) instanceof ObjectNode endpoint) {
+                    endpoint.retain("Aliases", "Links", "IPAMConfig", "DriverOpts", "GwPriority");
+                    connections.put(id, naming(id).set("EndpointConfig", endpoint).toString());
+                }
+            }
+            saved.add(
+                    new SavedNetwork(
+                            name,
+                            ((ObjectNode) network)
+                                    .retain(
+                                            "Name",
+                                            "Driver",
+                                            "IPAM",
+                                            "Options",
+                                            "Labels",
+                                            "Internal",
+                                            "Attachable",
+                                            "EnableIPv4",
+                                            "EnableIPv6")
+                                    .put("CheckDuplicate", true)
+                                    .toString(),
+                            connections));
+        }
+        return saved;
+    }
+
+    /// The IDs of a project's networks, by name.
+    public Map<String, String> networks(String project) throws InterruptedException {
+        var ids = new TreeMap<String, String>();
+        get("/networks?" + labelled(PROJECT + "=" + project))
+                .forEach(each -> ids.put(each.path("Name").asText(), each.path("Id").asText()));
+        return ids;
+    }
+
+    public void create(SavedNetwork network) throws IOException, InterruptedException {
+        api.post("/networks/create", EngineApi.json().readTree(network.definition()));
+    }
+
+    /// A stopped container still refers to the ID that the network had before it was removed.
+    public void reconnect(SavedNetwork network, String id)
+            throws IOException, InterruptedException {
+        String connection = network.connections().get(id);
+        if (connection != null) {
+            disconnect(network.name(), id);
+            api.post(
+                    "/networks/" + EngineApi.encode(network.name()) + "/connect",
+                    EngineApi.json().readTree(connection));
+        }
+    }
+
+    private void disconnect(String network, String id) throws InterruptedException {
+        if (endpoints(id).has(network)) {
+            api.post("/networks/" + EngineApi.encode(network) + "/disconnect", naming(id));
+        }
+    }
+
+    private JsonNode endpoints(String id) throws InterruptedException {
+        return inspect(id).at("/NetworkSettings/Networks");
+    }
+
+    private JsonNode inspect(String id) throws InterruptedException {
+        return get("/containers/" + EngineApi.encode(id) + "/json");
+    }
+
+    private JsonNode get(String path) throws InterruptedException {
+        return api.within(TIMEOUT, () -> api.get(path));
+    }
+
+    private static ObjectNode naming(String container) {
+        return EngineApi.json().createObjectNode().put("Container", container);
+    }
+
+    private static String labelled(String label) {
+        return "filters="
+                + EngineApi.encode(
+                        EngineApi.json().valueToTree(Map.of("label", List.of(label))).toString());
+    }
+}

@@ -1,0 +1,100 @@
+package belt.operations.applications.adoption;
+
+import belt.client.AdoptionClient;
+import belt.client.ClusterClient;
+import belt.core.StopRequest;
+import belt.model.Platform;
+import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.operations.applications.image.BuiltImages;
+import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.stack.ServiceStep;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.StackStep;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The images of the old containers, stored in the cluster. Every node can then run them, even if no registry has them.
+///
+/// @param byService pinned
+record AdoptedImages(Map<String, BuiltImages.Built> byService) {
+
+    static AdoptedImages store(
+            Adoption adoption, ClusterClient manager, AdoptionClient node, StopRequest stop)
+            throws InterruptedException {
+        var stored = new HashMap<String, BuiltImages.Built>();
+        for (Map.Entry<String, String> each : adoption.images().entrySet()) {
+            stop.check();
+            String digest = node.storeImage(each.getValue());
+            String written =
+                    Objects.requireNonNull(adoption.spec().services().get(each.getKey())).image();
+            var image =
+                    new ClusterImage(
+                            ImageDelivery.nameFor(written).repository(),
+                            "adopted-" + ClusterImage.shortId(digest),
+                            digest);
+            manager.images().tag(image, _ -> {});
+            stored.put(
+                    each.getKey(),
+                    new BuiltImages.Built(
+                            image,
+                            ClusterImage.architecture(
+                                    adoption.project()
+                                            .node()
+                                            .description()
+                                            .platform()
+                                            .architecture())));
+        }
+        return new AdoptedImages(stored);
+    }
+
+    StackStep applyTo(StackStep step) {
+        return switch (step) {
+            case ServiceStep.CreateService create ->
+                    new ServiceStep.CreateService(pin(create.spec()), create.ownership());
+            case ServiceStep.UpdateService update ->
+                    new ServiceStep.UpdateService(
+                            update.id(),
+                            pin(update.spec()),
+                            update.differences(),
+                            pin(update.file()),
+                            update.ownership());
+            default -> step;
+        };
+    }
+
+    private ServiceSpec pin(ServiceSpec spec) {
+        BuiltImages.Built kept = byService.get(spec.name());
+        return kept == null
+                ? spec
+                : spec.changeContainer(container ->
+                                container.image(kept.image().name() + "@" + kept.image().digest()))
+                        .changeTask(task ->
+                                task.withPlacement(
+                                        task.placement()
+                                                .withPlatforms(
+                                                        List.of(
+                                                                new Platform(
+                                                                        kept.architecture(),
+                                                                        "linux")))));
+    }
+
+    /// Makes the images count as the results of the current sources, so that only an edit causes a build.
+    void recordAsBuilt(ClusterClient manager, StackSpec spec) {
+        spec.source()
+                .builds()
+                .forEach((service, build) -> {
+                    BuiltImages.Built kept = byService.get(service);
+                    if (kept != null) {
+                        manager.images()
+                                .tag(
+                                        new BuiltImages(manager)
+                                                .nameOf(build.source())
+                                                .pinned(kept.image().digest()),
+                                        _ -> {});
+                    }
+                });
+    }
+}

@@ -1,0 +1,340 @@
+package belt.operations.applications.adoption;
+
+import belt.client.AdoptionClient;
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NetworkSummary;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.RandomId;
+import belt.core.StopRequest;
+import belt.model.ClaimChange;
+import belt.model.ComposeContainer;
+import belt.model.Dialect;
+import belt.model.NodeId;
+import belt.model.ServiceSpec;
+import belt.model.state.OpenAdoption;
+import belt.model.state.StackReleases;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.project.OneOff;
+import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.NetworkStep;
+import belt.operations.applications.stack.Ownership;
+import belt.operations.applications.stack.ServiceStep;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.plan.PlannedChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Executes a plan that has an {@link Adoption}, and returns the project to Docker Compose if that fails. Used by one thread.
+public final class Adopter {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
+    private static final Duration ROUTES_TIMEOUT = Duration.ofSeconds(25);
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(2);
+
+    private interface Action {
+        void run() throws InterruptedException;
+    }
+
+    /// A step that is added after the plan was confirmed.
+    private record Inserted(PlannedChange planned, Action action) implements StackStep {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            action.run();
+        }
+    }
+
+    private final Apis apis;
+    private final Convergence convergence;
+    private final Function<String, DeployedProject> projects;
+    private final StopRequest stop;
+    private final Reporter out;
+    private final String owner = RandomId.next();
+
+    public Adopter(
+            Apis apis,
+            Convergence convergence,
+            Function<String, DeployedProject> projects,
+            StopRequest stop,
+            Reporter out) {
+        this.apis = apis;
+        this.convergence = convergence;
+        this.projects = projects;
+        this.stop = stop;
+        this.out = out;
+    }
+
+    /// A plan that was made before its nodes joined could not see their containers.
+    ///
+    /// @throws BeltException.Conflict so that the command plans again
+    public void requireNothingToAdopt(StackPlan plan) throws InterruptedException {
+        if (plan.services().anyMatch(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
+                && LiveStack.of(manager()).of(plan.stack()).services().isEmpty()
+                && ExistingProject.exists(manager(), plan.stack())) {
+            throw new BeltException.Conflict(
+                            StackProblem.OUTDATED,
+                            "Docker Compose already has project " + plan.stack() + " on a node")
+                    .withRemedy("belt up");
+        }
+    }
+
+    public void execute(Adoption adoption, StackPlan plan, StackRun run)
+            throws InterruptedException {
+        String name = plan.stack();
+        AdoptionClient node = apis.ofNode(adoption.project().node()).adoption(name);
+        OpenAdoption open = begin(adoption);
+        if (open.committed()) {
+            finish(name, node);
+            plan.execute(run);
+            return;
+        }
+        try {
+            out.say("storing the images of " + name + " in the cluster");
+            AdoptedImages images = AdoptedImages.store(adoption, manager(), node, stop);
+            node.prepare(adoption.request());
+            claim(adoption);
+            var steps = new ArrayList<>(plan.steps());
+            // Uploads, builds and pulls come before this point.
+            int position = (int) steps.stream().takeWhile(step -> !startsProject(step)).count();
+            steps.replaceAll(step ->
+                    awaitingSubnet(
+                            startingOn(adoption.project().node(), images.applyTo(step)), run));
+            steps.add(
+                    position,
+                    new Inserted(
+                            adoption.planned(),
+                            () -> {
+                                plan.services()
+                                        .filter(spec -> !spec.container().projectMounts().isEmpty())
+                                        .forEach(node::recordFiles);
+                                stop.check();
+                                out.say(
+                                        "stopping the containers of Docker Compose on "
+                                                + adoption.project().node().hostname());
+                                node.stop();
+                            }));
+            new StackPlan(name, steps).execute(run);
+            verify(adoption, plan, open);
+            images.recordAsBuilt(manager(), adoption.spec());
+            manager()
+                    .resources()
+                    .change(
+                            OpenAdoption.KIND,
+                            name,
+                            stored ->
+                                    Optional.of(
+                                            stored.filter(this::isOwn)
+                                                    .orElseThrow(() -> superseded(name))
+                                                    .commit()));
+        } catch (BeltException | InterruptedException e) {
+            recover(name);
+            if (e instanceof BeltException.StillRunning late) {
+                throw new BeltException.OperationFailed(
+                        ServiceProblem.DOES_NOT_RUN, String.valueOf(late.getMessage()), late);
+            }
+            throw e;
+        }
+        finish(name, node);
+        out.say("adopted " + name + "; do not start it with Docker Compose again");
+    }
+
+    private OpenAdoption begin(Adoption adoption) throws InterruptedException {
+        ExistingProject project = adoption.project();
+        ClusterClient manager = manager();
+        manager.resources().requireSupport(OpenAdoption.KIND, "adopting a Compose project");
+        if (manager.resources().find(OpenAdoption.KIND, project.name()).isEmpty()
+                && !LiveStack.of(manager).of(project.name()).services().isEmpty()) {
+            throw superseded(project.name());
+        }
+        var fresh =
+                new OpenAdoption(
+                        project.node().id(),
+                        owner,
+                        project.containers().stream()
+                                .filter(ComposeContainer::isRunning)
+                                .map(project::serviceOf)
+                                .distinct()
+                                .toList(),
+                        unclaimed(adoption),
+                        false);
+        return manager.resources()
+                .change(
+                        OpenAdoption.KIND,
+                        project.name(),
+                        stored ->
+                                Optional.of(
+                                        stored.filter(each -> each.nodeId().equals(fresh.nodeId()))
+                                                .orElse(fresh)
+                                                .ownedBy(owner)))
+                .orElseThrow();
+    }
+
+    private List<String> unclaimed(Adoption adoption) throws InterruptedException {
+        var volumes = new ArrayList<>(adoption.claims());
+        for (ClaimSummary claim : manager().volumes().claims()) {
+            if (volumes.remove(claim.volume())
+                    && !claim.nodeId().equals(adoption.project().node().id())) {
+                throw adoption.project()
+                        .refusal(
+                                "the cluster already has volume "
+                                        + claim.volume()
+                                        + " on "
+                                        + claim.hostname())
+                        .withRemedy("belt volume ls");
+            }
+        }
+        return volumes;
+    }
+
+    private void claim(Adoption adoption) throws InterruptedException {
+        var node = new NodeId(adoption.project().node().id());
+        List<ClaimChange> changes =
+                unclaimed(adoption).stream()
+                        .map(volume -> new ClaimChange(volume, 0, node, false, null, true))
+                        .toList();
+        if (!changes.isEmpty()) {
+            manager().volumes().putClaims(changes);
+        }
+    }
+
+    /// The old node already has the images and any host paths.
+    private static StackStep startingOn(NodeSummary node, StackStep step) {
+        return step instanceof ServiceStep.CreateService(ServiceSpec spec, Ownership ownership)
+                ? new ServiceStep.CreateService(
+                        spec.withSettings(spec.settings().withFirstNode(node.id())), ownership)
+                : step;
+    }
+
+    private static boolean startsProject(StackStep step) {
+        return step instanceof NetworkStep || step instanceof ServiceStep;
+    }
+
+    /// The leader refuses a fixed subnet until the node has reported that the old network's route is gone.
+    private static StackStep awaitingSubnet(StackStep step, StackRun run) {
+        return step instanceof NetworkStep.CreateNetwork create && !create.spec().ranges().isEmpty()
+                ? new Inserted(step.planned(), () -> retry(ROUTES_TIMEOUT, () -> step.execute(run)))
+                : step;
+    }
+
+    /// What ran before must be running and healthy after the monitor time.
+    private void verify(Adoption adoption, StackPlan plan, OpenAdoption open)
+            throws InterruptedException {
+        List<String> deployed =
+                plan.services().filter(spec -> !OneOff.isOne(spec)).map(ServiceSpec::name).toList();
+        convergence.awaitUp(deployed, deployed);
+        out.say("verifying the new containers");
+        List<String> running =
+                open.running().stream().filter(adoption.spec().services()::containsKey).toList();
+        convergence.await(running, Progress.NONE, false);
+        projects.apply(plan.stack()).awaitHealthy(running);
+        for (ServiceSummary service : manager().services().requireAll(running)) {
+            if (!service.isJob() && service.running() < service.desired()) {
+                throw new BeltException.OperationFailed(
+                        ServiceProblem.DOES_NOT_RUN,
+                        service.name()
+                                + " ran under Docker Compose, but its new container has exited");
+            }
+        }
+    }
+
+    private void finish(String name, AdoptionClient node) throws InterruptedException {
+        node.finish();
+        manager().resources().remove(OpenAdoption.KIND, name);
+    }
+
+    private void recover(String name) throws InterruptedException {
+        try {
+            if (findUnfinished(name).filter(this::isOwn).isPresent()) {
+                undo(name);
+            }
+        } catch (BeltException e) {
+            out.warn(
+                    "the adoption of %s is unfinished: %s. Run this command again to resume it, or belt compose down to return to the old containers"
+                            .formatted(name, e.getMessage()));
+        }
+    }
+
+    /// The project's adoption, if it can still be undone.
+    public Optional<OpenAdoption> findUnfinished(String name) throws InterruptedException {
+        ClusterClient manager = manager();
+        return manager.resources()
+                .find(OpenAdoption.KIND, name)
+                .filter(open ->
+                        !open.committed()
+                                && manager.nodes().list().stream()
+                                        .anyMatch(node -> node.id().equals(open.nodeId())));
+    }
+
+    /// Removes what an unfinished adoption has created, and starts the old containers. Ignores a request to stop, which may be the reason for the call.
+    public void undo(String name) throws InterruptedException {
+        ClusterClient manager = manager();
+        OpenAdoption open =
+                manager.resources()
+                        .change(
+                                OpenAdoption.KIND,
+                                name,
+                                stored ->
+                                        Optional.of(
+                                                stored.filter(each -> !each.committed())
+                                                        .orElseThrow(() -> superseded(name))
+                                                        .ownedBy(owner)))
+                        .orElseThrow();
+        NodeSummary node = manager.nodes().require(open.nodeId());
+        out.say("returning " + name + " to Docker Compose on " + node.hostname());
+        // This also stops a deployment that is still running.
+        manager.resources().remove(StackReleases.KIND, name);
+        LiveStack created = LiveStack.of(manager).of(name);
+        created.services().forEach(service -> manager.services().remove(service.id()));
+        for (NetworkSummary network : created.networks()) {
+            retry(REMOVAL_TIMEOUT, () -> manager.networks().remove(network.id()));
+        }
+        apis.ofNode(node).adoption(name).undo();
+        created.files().forEach(file -> manager.files().remove(file.kind(), file.id()));
+        manager.volumes().claims().stream()
+                .filter(claim -> open.claims().contains(claim.volume()))
+                .forEach(manager.volumes()::removeClaim);
+        manager.resources().remove(OpenAdoption.KIND, name);
+        out.say("the containers of Docker Compose are restored");
+    }
+
+    private static void retry(Duration timeout, Action action) throws InterruptedException {
+        Deadline deadline = Deadline.in(timeout);
+        while (true) {
+            try {
+                action.run();
+                return;
+            } catch (BeltException e) {
+                if (!deadline.pause(RETRY_INTERVAL)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean isOwn(OpenAdoption open) {
+        return open.owner().equals(owner);
+    }
+
+    private static BeltException superseded(String name) {
+        return new BeltException.Conflict(
+                StackProblem.CONCURRENT,
+                "another command has taken over the adoption of project " + name);
+    }
+
+    private ClusterClient manager() throws InterruptedException {
+        return apis.recentManager();
+    }
+}

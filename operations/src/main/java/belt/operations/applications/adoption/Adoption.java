@@ -1,0 +1,143 @@
+package belt.operations.applications.adoption;
+
+import belt.model.AdoptionRequest;
+import belt.model.ComposeContainer;
+import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.operations.applications.project.ProjectPlan;
+import belt.operations.applications.stack.ImageStep;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.plan.Phrase;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The first step of a plan that replaces the containers of Docker Compose. It only describes the work: {@link Adopter} wraps the other steps.
+///
+/// @param images by service: the ID of the image that it keeps
+/// @param claims the claims that must be on the project's node
+/// @param required the services that the plan must deploy
+public record Adoption(
+        ExistingProject project,
+        StackSpec spec,
+        AdoptionRequest request,
+        Map<String, String> images,
+        List<String> claims,
+        List<String> required,
+        List<Phrase> lines)
+        implements StackStep {
+
+    /// Adds the adoption to a plan, and drops the builds of the images that are kept.
+    public static ProjectPlan addTo(ProjectPlan plan, ExistingProject project) {
+        StackSpec spec = plan.spec();
+        var services = new HashMap<String, ServiceSpec>();
+        plan.live().services().forEach(each -> services.put(each.name(), each.spec()));
+        plan.whole().services().forEach(each -> services.put(each.name(), each));
+        Map<String, String> images = project.images(spec);
+        var mounts = new MountMapping(project);
+        var stages = new TreeMap<Integer, List<String>>();
+        var lines = new LinkedHashSet<Phrase>();
+        for (ComposeContainer each : project.containers()) {
+            ServiceSpec service = Objects.requireNonNull(services.get(project.serviceOf(each)));
+            String id = images.get(service.name());
+            lines.add(
+                    id == null
+                            ? Phrase.of(
+                                    "adopt.new-image",
+                                    "{0}: replaces container {1}; the image changes from {2} to {3}",
+                                    each.service(),
+                                    each.name(),
+                                    each.image(),
+                                    service.image())
+                            : Phrase.of(
+                                    "adopt.container",
+                                    "{0}: replaces container {1} and keeps image {2} ({3})",
+                                    each.service(),
+                                    each.name(),
+                                    each.image(),
+                                    ClusterImage.shortId(id)));
+            lines.addAll(mounts.add(each, service));
+            stages.computeIfAbsent(depth(spec, service.name()), _ -> new ArrayList<>())
+                    .add(each.id());
+        }
+        lines.add(
+                Phrase.note(
+                        "once the new containers run, the old ones are removed, with any files outside their mounts"));
+        var steps = new ArrayList<>(plan.whole().steps());
+        steps.removeIf(step ->
+                step instanceof ImageStep.BuildImage build
+                        && images.containsKey(build.build().service()));
+        steps.addFirst(
+                new Adoption(
+                        project,
+                        spec,
+                        mounts.request(
+                                stages.values().stream().map(AdoptionRequest.Stage::new).toList()),
+                        images,
+                        mounts.claims(),
+                        project.containers().stream()
+                                .map(project::serviceOf)
+                                .filter(StackPlan.deployed(steps)::contains)
+                                .toList(),
+                        List.copyOf(lines)));
+        return new ProjectPlan(
+                spec, plan.live(), new StackPlan(spec.name(), steps), plan.orphans());
+    }
+
+    private static int depth(StackSpec spec, String service) {
+        return spec.dependencies(service).stream()
+                .mapToInt(each -> depth(spec, each.service()) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    public static Optional<Adoption> findIn(StackPlan plan) {
+        return plan.steps().stream()
+                .filter(Adoption.class::isInstance)
+                .map(Adoption.class::cast)
+                .findFirst();
+    }
+
+    /// @throws BeltException.Refused if the command has selected only a part of the project, whose networks cannot be shared
+    public void requireWhole(StackPlan plan) {
+        if (!StackPlan.deployed(plan.steps()).containsAll(required)) {
+            throw project.refusal("all of its services must be deployed together")
+                    .withRemedy("belt compose up -d");
+        }
+    }
+
+    public String question() {
+        return "Stop the Docker Compose containers of %s on %s and adopt the project?"
+                .formatted(project.name(), project.node().hostname());
+    }
+
+    @Override
+    public PlannedChange planned() {
+        return PlannedChange.update(
+                        "project",
+                        project.name(),
+                        Phrase.of(
+                                "adopt",
+                                "adopt from Docker Compose on {0}",
+                                project.node().hostname()))
+                .with(lines)
+                .binding(request.containers());
+    }
+
+    @Override
+    public List<String> stoppedContainers() {
+        return project.containers().stream().map(ComposeContainer::name).toList();
+    }
+
+    @Override
+    public void execute(StackRun run) {}
+}

@@ -1,0 +1,240 @@
+package belt.operations.applications.adoption;
+
+import belt.client.ClaimSummary;
+import belt.client.ClientProblem;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.model.ComposeContainer;
+import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
+import belt.model.ServiceName;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.VolumeWriters;
+import belt.model.image.ImageName;
+import belt.model.state.OpenAdoption;
+import belt.operations.applications.bind.AdoptedBinds;
+import belt.operations.applications.stack.AnonymousVolumes;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.invocation.Reporter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// A project that Docker Compose runs, or has stopped, on a node.
+///
+/// @param containers those to replace
+public record ExistingProject(String name, NodeSummary node, List<ComposeContainer> containers) {
+
+    private static final int MAX_SURVEYED = 100;
+
+    /// Asks the nodes, unless the cluster already runs the project. Changes nothing.
+    ///
+    /// @param inactive the names of the services whose profiles are not enabled
+    /// @throws BeltException.Refused if the project cannot be adopted as a whole
+    public static Optional<ExistingProject> find(
+            ClusterClient manager,
+            StackSpec spec,
+            LiveStack live,
+            Set<String> inactive,
+            Reporter out) {
+        String name = spec.name();
+        Optional<OpenAdoption> open = manager.resources().find(OpenAdoption.KIND, name);
+        if (open.isEmpty() && !live.of(name).services().isEmpty()) {
+            return Optional.empty();
+        }
+        List<NodeSummary> nodes = manager.nodes().list();
+        Optional<NodeSummary> begun =
+                open.flatMap(adoption ->
+                        nodes.stream()
+                                .filter(node -> node.id().equals(adoption.nodeId()))
+                                .findFirst());
+        if (begun.isPresent()) {
+            return Optional.of(
+                    open.orElseThrow().committed()
+                            ? new ExistingProject(name, begun.get(), List.of())
+                            : resume(manager, name, begun.get()).limitedTo(spec, inactive));
+        }
+        List<ExistingProject> all = survey(manager, nodes);
+        List<ExistingProject> found =
+                all.stream().filter(each -> each.name().equals(name)).toList();
+        if (found.isEmpty()) {
+            all.stream()
+                    .filter(other ->
+                            other.containers().stream()
+                                    .allMatch(each ->
+                                            spec.services()
+                                                    .containsKey(
+                                                            ServiceName.of(name, each.service()))))
+                    .forEach(other ->
+                            out.warnOnce(
+                                    "Docker Compose has a project %s with the same services on %s; to adopt it and its data, set name: %1$s in the Compose file"
+                                            .formatted(other.name(), other.node().hostname())));
+            return Optional.empty();
+        }
+        // If the cluster has run the project, its data is newer than that of stopped containers.
+        if (found.stream().anyMatch(ExistingProject::isActive) || wasDeployed(manager, spec)) {
+            found = found.stream().filter(ExistingProject::isActive).toList();
+        }
+        if (found.size() > 1) {
+            throw found.getFirst()
+                    .refusal("Docker Compose also has it on " + found.getLast().node().hostname())
+                    .withDetail("run docker compose down on the nodes whose data you do not want");
+        }
+        return found.stream()
+                .findFirst()
+                .map(each -> each.limitedTo(spec, inactive))
+                .filter(each -> !each.containers().isEmpty());
+    }
+
+    /// Whether any node has containers of Docker Compose for this project.
+    public static boolean exists(ClusterClient manager, String name) {
+        return survey(manager, manager.nodes().list()).stream()
+                .anyMatch(each -> each.name().equals(name));
+    }
+
+    private static boolean wasDeployed(ClusterClient manager, StackSpec spec) {
+        return manager.volumes().claims().stream()
+                .map(ClaimSummary::volume)
+                .filter(volume -> volume.startsWith(spec.name() + "_"))
+                .anyMatch(volume ->
+                        volume.startsWith(spec.name() + ProjectMount.VOLUME_INFIX)
+                                || spec.services().values().stream()
+                                        .anyMatch(service ->
+                                                new ServiceVolumes(service).uses(volume)
+                                                        || AnonymousVolumes.belongsTo(
+                                                                service.name(), volume)));
+    }
+
+    private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node) {
+        NodeVolumes answer = manager.volumes().survey(List.of(node.id())).get(node.id());
+        if (answer == null) {
+            throw new BeltException.Unreachable(
+                            ClientProblem.UNREACHABLE,
+                            "cannot resume the adoption of project %s: node %s is not responding"
+                                    .formatted(name, node.hostname()))
+                    .withRemedy("belt why " + node.hostname());
+        }
+        return new ExistingProject(name, node, byProject(answer).getOrDefault(name, List.of()));
+    }
+
+    /// In a large cluster, only nodes that have reported data are asked.
+    private static List<ExistingProject> survey(ClusterClient manager, List<NodeSummary> nodes) {
+        Map<String, NodeVolumes> reports =
+                nodes.size() <= MAX_SURVEYED ? Map.of() : manager.volumes().reported();
+        List<NodeSummary> asked =
+                nodes.stream()
+                        .filter(node ->
+                                node.ready() && !NodeVolumes.NONE.equals(reports.get(node.id())))
+                        .toList();
+        var found = new ArrayList<ExistingProject>();
+        for (int start = 0; start < asked.size(); start += MAX_SURVEYED) {
+            List<NodeSummary> batch =
+                    asked.subList(start, Math.min(asked.size(), start + MAX_SURVEYED));
+            Map<String, NodeVolumes> answers;
+            try {
+                answers = manager.volumes().survey(batch.stream().map(NodeSummary::id).toList());
+            } catch (BeltException.MissingCredentials _) {
+                break; // This role can only preview a deployment.
+            }
+            batch.forEach(node ->
+                    byProject(answers.getOrDefault(node.id(), NodeVolumes.NONE))
+                            .forEach((name, containers) ->
+                                    found.add(new ExistingProject(name, node, containers))));
+        }
+        return found;
+    }
+
+    private static Map<String, List<ComposeContainer>> byProject(NodeVolumes answer) {
+        return Objects.requireNonNullElse(answer.writers(), VolumeWriters.NONE).compose().stream()
+                .collect(Collectors.groupingBy(ComposeContainer::project));
+    }
+
+    private boolean isActive() {
+        return containers.stream().anyMatch(ComposeContainer::isActive);
+    }
+
+    /// Stopped orphans and one-off containers stay, as they do after `docker compose down`.
+    private ExistingProject limitedTo(StackSpec spec, Set<String> inactive) {
+        var adopted = new ArrayList<ComposeContainer>();
+        for (ComposeContainer each : containers) {
+            if (each.replica() > 0 && spec.services().containsKey(serviceOf(each))) {
+                adopted.add(each);
+            } else if (each.replica() > 0 && inactive.contains(serviceOf(each))) {
+                throw refusal("the profile of its container " + each.name() + " is not enabled")
+                        .withDetail(
+                                "enable it with --profile or COMPOSE_PROFILES, or remove the container");
+            } else if (each.isActive()) {
+                throw refusal(
+                                "its container "
+                                        + each.name()
+                                        + " is running, but is not a service in the Compose files")
+                        .withRemedy(
+                                "belt --host " + node.hostname() + " docker stop " + each.name());
+            }
+        }
+        return new ExistingProject(name, node, adopted);
+    }
+
+    String serviceOf(ComposeContainer container) {
+        return ServiceName.of(name, container.service());
+    }
+
+    /// The ID of the image that each service keeps: all do, unless their file now names another one.
+    Map<String, String> images(StackSpec spec) {
+        var images = new TreeMap<String, String>();
+        for (ComposeContainer each : containers) {
+            ServiceSpec service = Objects.requireNonNull(spec.services().get(serviceOf(each)));
+            if (spec.source().builds().containsKey(service.name())
+                    || each.image().equals(each.imageId())
+                    || ImageName.tagged(each.image()).equals(ImageName.tagged(service.image()))) {
+                images.putIfAbsent(service.name(), each.imageId());
+            }
+        }
+        return images;
+    }
+
+    /// The project as the planner must see it: no registry is asked for the images that are kept.
+    public StackSpec applyTo(StackSpec spec) {
+        var pulls = new HashMap<>(spec.source().pulls());
+        images(spec).keySet().forEach(service -> pulls.put(service, PullPolicy.Fixed.NEVER));
+        return spec.withPulls(pulls);
+    }
+
+    /// The project's relative bind mounts that the old containers have too.
+    public AdoptedBinds binds(StackSpec spec) {
+        return new AdoptedBinds(
+                spec.source().binds().stream()
+                        .filter(bind ->
+                                bind.local()
+                                        && containers.stream()
+                                                .filter(each ->
+                                                        serviceOf(each).equals(bind.service()))
+                                                .flatMap(each -> each.mounts().stream())
+                                                .anyMatch(old ->
+                                                        old.isBind()
+                                                                && Path.of(old.target())
+                                                                        .equals(
+                                                                                Path.of(
+                                                                                        bind.mount()
+                                                                                                .target()))))
+                        .toList());
+    }
+
+    BeltException refusal(String reason) {
+        return new BeltException.Refused(
+                StackProblem.ADOPTION,
+                "cannot adopt project %s on %s: %s".formatted(name, node.hostname(), reason));
+    }
+}
