@@ -98,7 +98,10 @@ public final class ComposeCatalog {
                         : labels.path(PREFIX + "container-number").asLong(1),
                 json.at("/Config/Image").asText(),
                 json.path("Image").asText(),
-                json.at("/State/Status").asText(),
+                json.at("/State/Running").asBoolean()
+                                && json.at("/State/Health/Status").asText().equals("unhealthy")
+                        ? "unhealthy"
+                        : json.at("/State/Status").asText(),
                 mounts);
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 /// @param service its name in the Compose file
 /// @param replica counts from 1; 0 for a container of `docker compose run`
 /// @param image as written in the Compose file; the tag may have moved since
-/// @param state as the engine reports it
+/// @param state as the engine reports it, or `unhealthy` for a running container that fails its health check
 public record ComposeContainer(
         String id,
         String name,
@@ -40,6 +40,6 @@ public record ComposeContainer(
     }
 
     public boolean isActive() {
-        return isRunning() || state.equals("paused") || state.equals("restarting");
+        return List.of("running", "unhealthy", "paused", "restarting").contains(state);
     }
 }

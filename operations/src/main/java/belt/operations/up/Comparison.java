@@ -1,7 +1,9 @@
 package belt.operations.up;
 
+import belt.model.Dialect;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,18 @@ public record Comparison(
     /// Whether everything is as the files say, though it may not run yet.
     public boolean isEmpty() {
         return steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes);
+    }
+
+    /// Whether a project is deployed for the first time to an existing server whose containers are not known yet.
+    public boolean mayAdopt() {
+        return currentState.nodes().isEmpty()
+                && steps.stream()
+                        .anyMatch(step ->
+                                step instanceof UpStep.Provision provision
+                                        && Nodes.isExternal(provision.group().provider()))
+                && stacks.stream()
+                        .flatMap(StackPlan::services)
+                        .anyMatch(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE));
     }
 
     /// What the steps do to the nodes before services are deployed.

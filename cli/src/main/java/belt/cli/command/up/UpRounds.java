@@ -196,6 +196,11 @@ final class UpRounds {
                     if (!plan.whole()) {
                         call.out().say(REST);
                     }
+                    if (plan.mayAdopt()) {
+                        call.out()
+                                .say(
+                                        "if Docker Compose already has this project on a server, a second plan will offer to adopt it with its data");
+                    }
                 })
                 .checking(() -> {
                     if (plan.steps().stream().anyMatch(UpStep.Provision.class::isInstance)) {

@@ -11,7 +11,6 @@ import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.StopRequest;
 import belt.model.ClaimChange;
-import belt.model.ComposeContainer;
 import belt.model.Dialect;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
@@ -163,11 +162,7 @@ public final class Adopter {
                 new OpenAdoption(
                         project.node().id(),
                         owner,
-                        project.containers().stream()
-                                .filter(ComposeContainer::isRunning)
-                                .map(project::serviceOf)
-                                .distinct()
-                                .toList(),
+                        project.mustRun(adoption.spec()),
                         unclaimed(adoption),
                         false);
         return manager.resources()

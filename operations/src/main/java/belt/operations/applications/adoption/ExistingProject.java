@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.model.ComposeContainer;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
+import belt.model.RestartCondition;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -185,6 +186,24 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             }
         }
         return new ExistingProject(name, node, adopted);
+    }
+
+    /// The services that work now. If the project is stopped, those that are not meant to exit.
+    List<String> mustRun(StackSpec spec) {
+        return containers.stream()
+                .filter(each ->
+                        isActive()
+                                ? each.isRunning()
+                                : isLongRunning(
+                                        Objects.requireNonNull(
+                                                spec.services().get(serviceOf(each)))))
+                .map(this::serviceOf)
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isLongRunning(ServiceSpec spec) {
+        return !spec.job() && spec.task().restart().condition() == RestartCondition.ANY;
     }
 
     String serviceOf(ComposeContainer container) {
