@@ -360,12 +360,14 @@ public sealed interface NetworkMessage extends Message {
     /// @param virtualAddresses what they resolve to, without prefix lengths; empty = the endpoints themselves
     /// @param subscribers on an on-demand network, the services of the receiving node that communicate with this one
     /// @param sharedNames on an on-demand network, the names that other services also have, in lower case
+    /// @param project the Compose project whose containers prefer it to namesakes; empty for other services
     record NetworkService(
             ServiceKey key,
             List<String> names,
             List<String> virtualAddresses,
             List<ServiceId> subscribers,
-            List<String> sharedNames) {
+            List<String> sharedNames,
+            String project) {
         public NetworkService {
             names = List.copyOf(names);
             virtualAddresses = List.copyOf(virtualAddresses);
@@ -374,7 +376,7 @@ public sealed interface NetworkMessage extends Message {
         }
 
         public NetworkService(ServiceKey key, List<String> names, List<String> virtualAddresses) {
-            this(key, names, virtualAddresses, List.of(), List.of());
+            this(key, names, virtualAddresses, List.of(), List.of(), "");
         }
 
         /// What a node without a subscription receives: the names with a dot, which it would otherwise treat as external names.

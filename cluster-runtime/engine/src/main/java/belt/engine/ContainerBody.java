@@ -65,7 +65,7 @@ final class ContainerBody {
             NewContainer.Attachment first = wanted.attachments().getFirst();
             body.putObject("NetworkingConfig")
                     .putObject("EndpointsConfig")
-                    .set(first.network(), EngineNetworks.endpoint(first.addresses()));
+                    .set(first.network(), EngineNetworks.endpoint(first));
         }
         return body;
     }

@@ -171,7 +171,7 @@ public final class DockerEngine implements AutoCloseable {
     /// Connects a created container to its networks except the first, with which it was created. Idempotent.
     public void connect(String id, NewContainer wanted) throws InterruptedException {
         for (NewContainer.Attachment each : wanted.attachments().stream().skip(1).toList()) {
-            networks().connect(each.network(), id, each.addresses());
+            networks().connect(id, each);
         }
     }
 

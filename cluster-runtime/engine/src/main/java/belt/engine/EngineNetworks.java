@@ -109,14 +109,12 @@ public final class EngineNetworks {
     }
 
     /// Connects a container to a network.
-    ///
-    /// @param addresses without prefix lengths
-    public void connect(String network, String container, List<String> addresses)
+    public void connect(String container, NewContainer.Attachment attachment)
             throws InterruptedException {
         ObjectNode body = NODES.objectNode();
         body.put("Container", container);
-        body.set("EndpointConfig", endpoint(addresses));
-        api.post("/networks/" + network + "/connect", body);
+        body.set("EndpointConfig", endpoint(attachment));
+        api.post("/networks/" + attachment.network() + "/connect", body);
     }
 
     /// Replaces all networks of a stopped container, including those that no longer exist.
@@ -130,15 +128,17 @@ public final class EngineNetworks {
                     NODES.objectNode().put("Container", container).put("Force", true));
         }
         for (NewContainer.Attachment each : attachments) {
-            connect(each.network(), container, each.addresses());
+            connect(container, each);
         }
     }
 
-    /// The endpoint settings of a container with these addresses.
-    static ObjectNode endpoint(List<String> addresses) {
+    static ObjectNode endpoint(NewContainer.Attachment attachment) {
         ObjectNode endpoint = NODES.objectNode();
+        if (!attachment.options().isEmpty()) {
+            attachment.options().forEach(endpoint.putObject("DriverOpts")::put);
+        }
         ObjectNode ipam = endpoint.putObject("IPAMConfig");
-        for (String address : addresses) {
+        for (String address : attachment.addresses()) {
             ipam.put(address.indexOf(':') < 0 ? "IPv4Address" : "IPv6Address", address);
         }
         return endpoint;

@@ -52,9 +52,11 @@ public record NewContainer(
 
     /// @param network the engine's id for it
     /// @param addresses without prefix lengths
-    public record Attachment(String network, List<String> addresses) {
+    /// @param options for the network's driver
+    public record Attachment(String network, List<String> addresses, Map<String, String> options) {
         public Attachment {
             addresses = List.copyOf(addresses);
+            options = Map.copyOf(options);
         }
     }
 

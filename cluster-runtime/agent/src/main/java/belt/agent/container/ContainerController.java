@@ -17,6 +17,7 @@ import belt.engine.LogQuery;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
+import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
@@ -210,7 +211,10 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private Optional<IngressBypass> findBypass() throws InterruptedException {
-        return plan.attachments().size() < 2 ? Optional.empty() : IngressBypass.find(places());
+        boolean always = work.spec().dialect().has(Rule.PROJECT_DNS);
+        return plan.attachments().size() < 2 && !always
+                ? Optional.empty()
+                : IngressBypass.find(places(), always);
     }
 
     private Optional<NameFiles> nameFiles() {

@@ -46,7 +46,8 @@ public interface ContainerNetworks {
     /// @param id the engine's id of the network
     /// @param ingress whether it is the ingress network
     /// @param gateways the node's own addresses on it
-    record EngineSide(String id, boolean ingress, List<String> gateways) {
+    /// @param internal whether it gives a container no default route
+    record EngineSide(String id, boolean ingress, List<String> gateways, boolean internal) {
         public EngineSide {
             gateways = List.copyOf(gateways);
         }

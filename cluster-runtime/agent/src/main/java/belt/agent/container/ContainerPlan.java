@@ -5,9 +5,11 @@ import belt.agent.task.Observation;
 import belt.agent.task.TaskWork;
 import belt.engine.ContainerState;
 import belt.engine.NewContainer;
+import belt.engine.plugin.NetworkPlugin;
 import belt.model.ContainerSpec;
 import belt.model.ContainerSpec.Dns;
 import belt.model.ContainerStatus;
+import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,12 +33,10 @@ record ContainerPlan(TaskWork work) {
     ///
     /// @param engine the engine's network for it
     record Place(NetworkAttachment attachment, EngineSide engine) {
-        NewContainer.Attachment forEngine() {
-            return new NewContainer.Attachment(
-                    engine.id(),
-                    attachment.addresses().stream()
-                            .map(each -> each.replaceFirst("/.*", ""))
-                            .toList());
+        List<String> addresses() {
+            return attachment.addresses().stream()
+                    .map(each -> each.replaceFirst("/.*", ""))
+                    .toList();
         }
     }
 
@@ -51,7 +52,11 @@ record ContainerPlan(TaskWork work) {
         List<NewContainer.Attachment> attachments =
                 places.stream()
                         .sorted(Comparator.comparing(each -> !each.engine().ingress()))
-                        .map(Place::forEngine)
+                        .map(each ->
+                                new NewContainer.Attachment(
+                                        each.engine().id(),
+                                        each.addresses(),
+                                        options(each, places, ingress)))
                         .toList();
         return new NewContainer(
                 work.name(),
@@ -67,6 +72,19 @@ record ContainerPlan(TaskWork work) {
                 hasOwnNetwork() && !ingress ? bindings() : List.of(),
                 network(),
                 attachments);
+    }
+
+    /// Leaves the name `eth0` to the interface with the default route: that of the ingress network, or else the one that the engine adds. The
+    /// engine connects networks in random order and lets a driver choose only a prefix, so the others are `eth10`, `eth11` and so on.
+    private Map<String, String> options(Place place, List<Place> all, boolean ingress) {
+        if (!work.spec().dialect().has(Rule.DEFAULT_ROUTE_ON_ETH0)
+                || place.engine().ingress()
+                || all.stream().allMatch(each -> each.engine().internal())) {
+            return Map.of();
+        }
+        return ingress
+                ? Map.of(NetworkPlugin.PREFIX, "eth1", NetworkPlugin.NO_GATEWAY, "true")
+                : Map.of(NetworkPlugin.PREFIX, "eth1");
     }
 
     /// The task's attachments to cluster networks.

@@ -16,29 +16,32 @@ import org.slf4j.LoggerFactory;
 /// written into nginx configurations, go to the cluster's name server. Published TCP ports lead to the address of the container's host
 /// name, because some servers listen only there.
 ///
-/// @param ingress the container's IPv4 address on the ingress network
+/// @param ingress the container's IPv4 address on the ingress network; empty if it is not on it
 /// @param own its addresses on the other networks, IPv4 first
 record IngressBypass(String ingress, List<String> own, String nameServer) {
     private static final Logger LOG = LoggerFactory.getLogger(IngressBypass.class);
 
-    /// Empty unless the container is on `ingress` and on other networks that all have the cluster's name server.
-    static Optional<IngressBypass> find(List<ContainerPlan.Place> places) {
+    /// Empty unless the container is on other networks than `ingress`, which all have the cluster's name server.
+    ///
+    /// @param always whether to bypass the engine's resolver without `ingress` too. It answers with the task's address for the host name of
+    ///     any container on the node
+    static Optional<IngressBypass> find(List<ContainerPlan.Place> places, boolean always) {
         List<ContainerPlan.Place> others =
                 places.stream().filter(place -> !place.engine().ingress()).toList();
         Optional<String> ingress =
                 findIpv4(addresses(places.stream().filter(place -> place.engine().ingress())));
         List<String> own = addresses(others.stream());
-        if (ingress.isEmpty()
+        if ((ingress.isEmpty() && !always)
                 || findIpv4(own).isEmpty()
                 || others.stream().anyMatch(place -> place.engine().gateways().isEmpty())) {
             return Optional.empty();
         }
         return findIpv4(others.getFirst().engine().gateways())
-                .map(gateway -> new IngressBypass(ingress.get(), own, gateway));
+                .map(gateway -> new IngressBypass(ingress.orElse(""), own, gateway));
     }
 
     private static List<String> addresses(Stream<ContainerPlan.Place> places) {
-        return places.flatMap(place -> place.forEngine().addresses().stream())
+        return places.flatMap(place -> place.addresses().stream())
                 .sorted(Comparator.comparing(address -> address.contains(":")))
                 .toList();
     }
@@ -89,18 +92,25 @@ record IngressBypass(String ingress, List<String> own, String nameServer) {
           }
           chain published {
             type nat hook prerouting priority -90;
-            ip daddr %1$s meta l4proto tcp dnat to %2$s
+            %1$s
           }
           chain queries {
             type nat hook output priority -110;
-            ip daddr 127.0.0.11 meta l4proto { tcp, udp } th dport 53 dnat to %3$s
+            ip daddr 127.0.0.11 meta l4proto { tcp, udp } th dport 53 dnat to %2$s
           }
           chain sources {
             type nat hook postrouting priority 90;
-            ip saddr 127.0.0.0/8 ip daddr %3$s masquerade
+            ip saddr 127.0.0.0/8 ip daddr %2$s masquerade
           }
         }
         """
-                .formatted(ingress, own.getFirst(), nameServer);
+                .formatted(
+                        ingress.isEmpty()
+                                ? ""
+                                : "ip daddr "
+                                        + ingress
+                                        + " meta l4proto tcp dnat to "
+                                        + own.getFirst(),
+                        nameServer);
     }
 }

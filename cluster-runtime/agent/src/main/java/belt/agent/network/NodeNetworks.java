@@ -363,7 +363,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     @Override
     public EngineSide prepare(String id) throws InterruptedException {
         Network network = require(id);
-        return new EngineSide(engineNetwork(network), network.spec().ingress(), gateways(network));
+        return new EngineSide(
+                engineNetwork(network),
+                network.spec().ingress(),
+                gateways(network),
+                network.spec().internal());
     }
 
     @Override

@@ -46,7 +46,8 @@ class ContainerNamesIT {
         @Override
         public EngineSide prepare(String network) {
             boolean ingress = network.equals("ingress");
-            return new EngineSide(network, ingress, List.of(ingress ? "10.60.0.1" : "10.61.0.1"));
+            return new EngineSide(
+                    network, ingress, List.of(ingress ? "10.60.0.1" : "10.61.0.1"), false);
         }
 
         @Override

@@ -7,7 +7,9 @@ import belt.api.NetworkMessage.Gateway;
 import belt.api.NetworkMessage.MeshPort;
 import belt.api.NetworkMessage.NetworkService;
 import belt.api.NetworkMessage.ServiceKey;
+import belt.core.StackLabel;
 import belt.model.AttachedContainer;
+import belt.model.Dialect.Rule;
 import belt.model.EndpointSpec;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
@@ -131,13 +133,23 @@ final class EndpointFacts {
         if (id.length() > SHORT_ID_LETTERS && !id.contains("-")) {
             names.add(id.substring(0, SHORT_ID_LETTERS));
         }
-        if (spec != null && !spec.task().container().hostname().isEmpty()) {
+        if (spec != null
+                && !spec.task().container().hostname().isEmpty()
+                && !isHostnameAnAlias(spec)) {
             String hostname = hostname(task, node, spec);
             if (!hostname.isEmpty() && !names.contains(hostname)) {
                 names.add(hostname);
             }
         }
         return List.copyOf(names);
+    }
+
+    /// A client may remember an address for longer than a task has it, so a fixed host name resolves to the virtual address.
+    private static boolean isHostnameAnAlias(ServiceSpec spec) {
+        String hostname = spec.container().hostname();
+        return spec.dialect().has(Rule.PROJECT_DNS)
+                && !hostname.isEmpty()
+                && !hostname.contains("{{");
     }
 
     /// As the task's agent fills it in.
@@ -177,6 +189,10 @@ final class EndpointFacts {
             var names = new LinkedHashSet<String>();
             names.add(service.spec().name());
             names.addAll(wanted.aliases());
+            ServiceSpec spec = service.spec();
+            if (isHostnameAnAlias(spec) && !spec.labels().containsKey(ServiceSpec.ONE_OFF_LABEL)) {
+                names.add(spec.container().hostname());
+            }
             List<String> virtual =
                     service.virtualAddresses().stream()
                             .filter(each -> each.network().equals(wanted.target()))
@@ -186,7 +202,12 @@ final class EndpointFacts {
                     new NetworkService(
                             new ServiceKey(wanted.target(), service.id()),
                             List.copyOf(names),
-                            virtual));
+                            virtual,
+                            List.of(),
+                            List.of(),
+                            spec.dialect().has(Rule.PROJECT_DNS)
+                                    ? spec.labels().getOrDefault(StackLabel.NAME, "")
+                                    : ""));
         }
         return found;
     }

@@ -231,7 +231,8 @@ final class OnDemandNetwork {
                 definition == null ? List.of() : definition.names(),
                 definition == null ? List.of() : definition.virtualAddresses(),
                 subscribers,
-                member.sharedNames);
+                member.sharedNames,
+                definition == null ? "" : definition.project());
     }
 
     private Member member(ServiceKey key) {

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +24,19 @@ public final class NetworkPlugin {
     public static final String DRIVER = "belt";
     public static final String CONTENT_TYPE = "application/vnd.docker.plugins.v1.1+json";
 
+    /// An endpoint option: the prefix of the interface's name, to which the engine appends a number.
+    public static final String PREFIX = "belt.interface-prefix";
+
+    /// An endpoint option: another endpoint has the default route, so the engine must not add one of its own in the meantime.
+    public static final String NO_GATEWAY = "belt.no-gateway";
+
     private static final Logger LOG = LoggerFactory.getLogger(NetworkPlugin.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PluginNetworks networks;
+
+    /// By endpoint, until it joins. The engine sends them only when it creates the endpoint.
+    private final Map<String, Map<String, String>> options = new ConcurrentHashMap<>();
 
     public NetworkPlugin(PluginNetworks networks) {
         this.networks = networks;
@@ -69,20 +80,34 @@ public final class NetworkPlugin {
             case "NetworkDriver.CreateEndpoint" -> {
                 String mac =
                         networks.attach(network, endpoint, addresses(request.path("Interface")));
+                options.put(endpoint, texts(request.path("Options")));
                 if (request.path("Interface").path("MacAddress").asText().isEmpty()) {
                     answer.putObject("Interface").put("MacAddress", mac);
                 }
             }
-            case "NetworkDriver.Join" -> join(networks.interfaceOf(network, endpoint), answer);
-            case "NetworkDriver.DeleteEndpoint" -> networks.detach(network, endpoint);
+            case "NetworkDriver.Join" ->
+                    join(
+                            networks.interfaceOf(network, endpoint),
+                            Objects.requireNonNullElse(options.remove(endpoint), Map.of()),
+                            answer);
+            case "NetworkDriver.DeleteEndpoint" -> {
+                options.remove(endpoint);
+                networks.detach(network, endpoint);
+            }
             case "NetworkDriver.EndpointOperInfo" -> answer.putObject("Value");
             default -> LOG.debug("ignoring {} of the engine: nothing to do", method);
         }
         return answer;
     }
 
-    private static void join(PluginNetworks.Interface link, ObjectNode answer) {
-        answer.putObject("InterfaceName").put("SrcName", link.name()).put("DstPrefix", "eth");
+    private static void join(
+            PluginNetworks.Interface link, Map<String, String> options, ObjectNode answer) {
+        answer.putObject("InterfaceName")
+                .put("SrcName", link.name())
+                .put("DstPrefix", options.getOrDefault(PREFIX, "eth"));
+        if (options.containsKey(NO_GATEWAY)) {
+            answer.put("DisableGatewayService", true);
+        }
         for (String gateway : link.gateways()) {
             answer.put(gateway.indexOf(':') < 0 ? "Gateway" : "GatewayIPv6", gateway);
         }

@@ -95,6 +95,15 @@ class NetworkPluginTest {
     }
 
     @Test
+    void appliesTheOptionsOfAnEndpointWhenItJoins() throws InterruptedException {
+        answer(
+                "NetworkDriver.CreateEndpoint",
+                "{\"EndpointID\":\"e1\",\"Options\":{\"belt.interface-prefix\":\"eth1\",\"belt.no-gateway\":\"true\"}}");
+        assertThat(answer("NetworkDriver.Join", "{\"EndpointID\":\"e1\"}"))
+                .contains("\"DstPrefix\":\"eth1\"", "\"DisableGatewayService\":true");
+    }
+
+    @Test
     void tellsTheEngineWhyNot() throws InterruptedException {
         assertThat(
                         answer(

@@ -74,8 +74,14 @@ final class Answers {
         return Optional.of(reply(query, Rcode.NOERROR, records));
     }
 
-    /// A name is looked up on each network, or on one network if that is the suffix after the last dot.
+    /// A name is looked up on each network, or on one network if that is the suffix after the last dot. A service of the client's own
+    /// project hides all namesakes, even while it has no running task.
     Found find(String name, Asker asker) {
+        for (Scope network : asker.networks()) {
+            if (index.isOwn(network.id(), name, asker.project())) {
+                return find(network, name, asker);
+            }
+        }
         Found found = Found.NOTHING;
         for (Scope network : asker.networks()) {
             found = found.or(find(network, name, asker));
@@ -99,6 +105,9 @@ final class Answers {
     private Found find(Scope network, String name, Asker asker) {
         if (network.onDemand() && !subscribe(network.id(), name, asker)) {
             return Found.UNDECIDED;
+        }
+        if (index.isOwn(network.id(), name, asker.project())) {
+            return index.find(network.id(), name, asker.id(), asker.project());
         }
         Found found = index.find(network.id(), name, asker.id());
         if (!found.addresses().isEmpty()

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Names and addresses of all networks of this node, indexed so that an update costs only its own size and a query one
@@ -164,10 +165,21 @@ public final class NameIndex {
                                             each.onDemand()))
                             .sorted(searchOrder(network))
                             .toList(),
-                    seen.stream().anyMatch(each -> !each.network().spec().internal()));
+                    seen.stream().anyMatch(each -> !each.network().spec().internal()),
+                    key == null ? "" : projectOf(key.id(), ids));
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    private String projectOf(String endpoint, Collection<String> networks) {
+        return networks.stream()
+                .flatMap(network -> table.endpoint(new EndpointKey(network, endpoint)).stream())
+                .flatMap(each -> table.service(each.owner()).stream())
+                .map(NetworkService::project)
+                .filter(project -> !project.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /// Tasks query the gateway of their first network. The order of updates must not matter, because it differs after a restart.
@@ -179,7 +191,8 @@ public final class NameIndex {
     /// @param id the task's or attachment's id; empty if the address is unknown
     /// @param networks searched for names, in this order
     /// @param hasWayOut whether external names may be resolved
-    public record Asker(String id, List<Scope> networks, boolean hasWayOut) {}
+    /// @param project its Compose project; empty if it has none
+    public record Asker(String id, List<Scope> networks, boolean hasWayOut, String project) {}
 
     /// A network by id and name.
     ///
@@ -308,12 +321,40 @@ public final class NameIndex {
     ///
     /// @param asker the id of the task that asks
     public Found find(String network, String name, String asker) {
+        return find(network, name, asker, "");
+    }
+
+    /// Whether a service of a project has a name on a network.
+    boolean isOwn(String network, String name, String project) {
+        return !project.isEmpty()
+                && read(() ->
+                        !named(network, name, project).isEmpty()
+                                || !named(network, afterTasks(name), project).isEmpty());
+    }
+
+    private Set<ServiceKey> named(String network, String name, String project) {
+        Set<ServiceKey> all = services.getOrDefault(Key.name(network, name), Set.of());
+        return project.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(key ->
+                                table.service(key)
+                                        .filter(each -> each.project().equals(project))
+                                        .isPresent())
+                        .collect(Collectors.toSet());
+    }
+
+    /// @param project finds only its services; empty for all services and containers
+    Found find(String network, String name, String asker, String project) {
         lock.readLock().lock();
         try {
             var found = new ArrayList<String>();
-            Set<ServiceKey> named = services.getOrDefault(Key.name(network, name), Set.of());
+            Set<ServiceKey> named = named(network, name, project);
             named.forEach(key -> found.addAll(behind(key, asker)));
-            Set<EndpointKey> single = endpoints.getOrDefault(Key.name(network, name), Set.of());
+            Set<EndpointKey> single =
+                    project.isEmpty()
+                            ? endpoints.getOrDefault(Key.name(network, name), Set.of())
+                            : Set.of();
             for (EndpointKey key : single) {
                 table.endpoint(key)
                         .filter(Endpoint::serving)
@@ -321,9 +362,7 @@ public final class NameIndex {
             }
             String service = afterTasks(name);
             Set<ServiceKey> listed =
-                    service.isEmpty()
-                            ? Set.of()
-                            : services.getOrDefault(Key.name(network, service), Set.of());
+                    service.isEmpty() ? Set.of() : named(network, service, project);
             listed.forEach(key -> found.addAll(serving(key)));
             boolean known = !named.isEmpty() || !single.isEmpty() || !listed.isEmpty();
             return new Found(

@@ -111,7 +111,8 @@ public final class NameServer implements AutoCloseable {
 
     /// Loads the code of an answer before a client has to wait for it. Asks neither the leader nor an external server.
     private void warmUp(String network) {
-        var asker = new Asker("", List.of(new NameIndex.Scope(network, "", false, false)), false);
+        var asker =
+                new Asker("", List.of(new NameIndex.Scope(network, "", false, false)), false, "");
         String name = index.names(network).stream().findFirst().orElse("tasks");
         try {
             byte[] query =

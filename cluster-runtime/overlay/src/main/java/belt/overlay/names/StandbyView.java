@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 /// @param networks searched for names, in this order
 /// @param external whether names outside the cluster may be resolved
 /// @param upstreams the name servers for those names
-record StandbyView(List<Scope> networks, boolean external, List<InetAddress> upstreams) {
+/// @param project the Compose project whose services hide their namesakes
+record StandbyView(
+        List<Scope> networks, boolean external, List<InetAddress> upstreams, String project) {
     /// Aliases are users' text, and must not become options or further entries.
     private static final Pattern NAME =
             Pattern.compile("(?=.{1,253}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*");
@@ -40,7 +42,10 @@ record StandbyView(List<Scope> networks, boolean external, List<InetAddress> ups
                                 server instanceof Inet4Address && !server.isLoopbackAddress())
                         .toList();
         return new StandbyView(
-                asker.networks(), asker.hasWayOut(), asker.hasWayOut() ? reachable : List.of());
+                asker.networks(),
+                asker.hasWayOut(),
+                asker.hasWayOut() ? reachable : List.of(),
+                asker.project());
     }
 
     /// @param hosts in the format of `/etc/hosts`
@@ -49,7 +54,7 @@ record StandbyView(List<Scope> networks, boolean external, List<InetAddress> ups
 
     Records records(NameIndex index) {
         var answers = new Answers(index, Directory.NONE, new SplittableRandom());
-        var asker = new Asker("", networks, external);
+        var asker = new Asker("", networks, external, project);
         var pointers = new TreeSet<String>();
         var entries = new TreeSet<String>();
         var servers = new StringBuilder();

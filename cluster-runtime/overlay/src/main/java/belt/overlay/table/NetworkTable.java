@@ -163,7 +163,8 @@ public final class NetworkTable {
                                         List.of(),
                                         List.of(),
                                         each.subscribers(),
-                                        List.of()))
+                                        List.of(),
+                                        ""))
                         .toList();
         if (ingress().filter(NetworkDelivery::onDemand).isEmpty()) {
             return new Subscriptions(subscribed, List.of(), List.of());

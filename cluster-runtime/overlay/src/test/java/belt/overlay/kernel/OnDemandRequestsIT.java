@@ -124,6 +124,7 @@ class OnDemandRequestsIT {
                 List.of(id.value()),
                 List.of(address),
                 List.of(Tables.WEB, Tables.SHELL),
-                List.of());
+                List.of(),
+                "");
     }
 }

@@ -173,7 +173,8 @@ class HeldEndpointsTest {
                 List.of(name),
                 List.of(address),
                 List.of(id),
-                List.of());
+                List.of(),
+                "");
     }
 
     private static Endpoint container(int number) {

@@ -174,6 +174,34 @@ class NameServerTest {
                 .toList();
     }
 
+    private static NetworkService inProject(
+            String project, String network, String id, String name, String virtual) {
+        return new NetworkService(
+                new ServiceKey(network, new ServiceId(id)),
+                List.of(name),
+                List.of(virtual),
+                List.of(),
+                List.of(),
+                project);
+    }
+
+    @Test
+    void aServiceOfTheOwnProjectHidesNamesakesEvenWhileItIsDown() throws IOException {
+        index.apply(
+                update(
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(
+                                inProject("shop", FRONT, "client", "client", "10.0.1.20"),
+                                inProject("shop", BACK, "db", "web", "10.0.2.20"),
+                                inProject("shop", FRONT, "dead", "www", "10.0.1.3"))));
+        assertThat(addresses("web")).containsExactly("10.0.2.20");
+        assertThat(addresses("tasks.web")).containsExactly("10.0.2.3");
+        assertThat(addresses("www")).containsExactly("10.0.1.3");
+        assertThat(addresses("web.shop_front")).containsExactly("10.0.1.2");
+    }
+
     @Test
     void aNameOnTwoNetworksDoesNotDependOnTheOrderOfUpdates() throws IOException {
         index.apply(
