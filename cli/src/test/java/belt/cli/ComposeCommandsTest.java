@@ -316,9 +316,7 @@ class ComposeCommandsTest {
 
     @Test
     void aServiceNameMayContainDots() throws IOException {
-        write("api.test: {image: hello}\napi-test: {image: hello}");
-        compose(2, "up -d");
-        assertThat(run.err).contains("also named shop_api-test");
+
         write("api.test: {image: hello}\nweb: {image: hello, depends_on: [api.test]}");
         compose(0, "up -d web");
         assertThat(compose(0, "ps --services api.test")).isEqualTo("api.test\n");

@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
+import belt.client.NetworkSummary;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
@@ -98,5 +99,30 @@ class ComposeHostTest {
                 "both have moved",
                 this::runningOn,
                 nodes -> nodes.size() == 2 && !nodes.contains(node.id()));
+    }
+
+    @Test
+    void everyNameOfComposeWorks() throws IOException {
+        String longName = "worker".repeat(12);
+        up(
+                """
+                networks: {tier.One: {}, tier.one: {}, LONG_: {}}
+                volumes: {Rows.LONG: {}}
+                configs: {LONG: {content: a}, Conf: {content: b}, conf: {content: c}, conf_: {content: d}}
+                services:
+                  api.v1: {image: hello, networks: [tier.One, tier.one, LONG_]}
+                  api-v1: {image: hello, configs: [LONG, Conf, conf, conf_]}
+                  API-v1: {image: hello, depends_on: [api.v1]}
+                  _edge.: {image: hello, network_mode: host}
+                  LONG: {image: hello, volumes: ['Rows.LONG:/rows', /scratch]}
+                """
+                        .replace("LONG", longName));
+        assertThat(api.networks().list())
+                .extracting(NetworkSummary::name)
+                .contains("shop_tier.one");
+        run.belt(0, "compose", "down", "API-v1");
+        run.belt(0, "compose", "ps", "--services");
+        assertThat(run.out.lines())
+                .containsExactlyInAnyOrder("api.v1", "api-v1", "_edge.", longName);
     }
 }

@@ -1,11 +1,52 @@
 package belt.model;
 
-/// The cluster's names for the services of compose files.
+import belt.core.Sha256;
+import java.util.Collection;
+import java.util.List;
+
+/// The cluster's names for the services of compose files. A name is a DNS label, and is unique regardless of case.
 public final class ServiceName {
+    /// Holds the key of a service whose name and aliases do not reveal it. Labels with this prefix are never a reason for an update.
+    public static final String KEY_LABEL = "belt.yaml.key";
+
+    private static final int MAX_LENGTH = 63;
+    private static final int HASH_DIGITS = 8;
+
     private ServiceName() {}
 
-    /// A name is a DNS label, so the dots of a key become hyphens.
+    /// For a caller that does not know the other services.
     public static String of(String stack, String key) {
+        return of(stack, key, List.of());
+    }
+
+    /// The dots of a key become hyphens. A name that is still invalid, or belongs to another key, ends with a hash.
+    ///
+    /// @param keys of all services of the project
+    public static String of(String stack, String key, Collection<String> keys) {
+        String name = plain(stack, key);
+        boolean taken =
+                keys.stream()
+                        .anyMatch(other ->
+                                plain(stack, other).equalsIgnoreCase(name) && precedes(other, key));
+        return taken || name.length() > MAX_LENGTH || name.endsWith("-") || name.endsWith("_")
+                ? hashed(stack + "_" + key)
+                : name;
+    }
+
+    private static String plain(String stack, String key) {
         return stack + "_" + key.replace('.', '-');
+    }
+
+    /// Hyphens win over dots, and lower case over upper case.
+    private static boolean precedes(String one, String other) {
+        return one.replace('-', '~').compareTo(other.replace('-', '~')) > 0;
+    }
+
+    /// A name that is valid for any object of the cluster, and differs for different texts.
+    public static String hashed(String text) {
+        String valid = text.replaceAll("[^a-zA-Z0-9_-]", "-").replaceFirst("^[_-]", "x");
+        return valid.substring(0, Math.min(valid.length(), MAX_LENGTH - HASH_DIGITS - 1))
+                + "-"
+                + Sha256.ofText(text).substring(0, HASH_DIGITS);
     }
 }

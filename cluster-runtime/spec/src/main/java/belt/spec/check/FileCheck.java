@@ -20,7 +20,7 @@ public final class FileCheck {
         if (spec.name().isEmpty()) {
             throw Rpc.invalidArgument("name must be provided");
         }
-        if (!NAME.matcher(spec.name()).matches()) {
+        if (!isName(spec.name())) {
             throw Rpc.invalidArgument(
                     "invalid name, only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end"
                             + " character must be [a-zA-Z0-9]");
@@ -57,5 +57,9 @@ public final class FileCheck {
                                     + " refers to an unknown field or function"
                                     + (spec.kind() == FileKind.SECRET ? "" : ": " + unknown));
                 });
+    }
+
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
     }
 }

@@ -10,6 +10,7 @@ import belt.spec.Rpc;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Validates networks of the cluster (swarm-semantics §8.5). Subnets are checked by the store, against all others.
@@ -25,11 +26,20 @@ public final class NetworkCheck {
     /// Drivers that create a network on each node independently.
     private static final Set<String> NODE_DRIVERS = Set.of("bridge", "host", "macvlan", "ipvlan");
 
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
+
     private NetworkCheck() {}
+
+    /// Unlike in Swarm, dots and long names are valid: labels and other projects refer to a Compose network by its exact name.
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
 
     /// @throws ApiError with Swarm's status and text for the first problem
     public static void check(NetworkSpec spec) {
-        ServiceCheck.name(spec.name());
+        if (!isName(spec.name())) {
+            ServiceCheck.name(spec.name());
+        }
         if (spec.labels().containsKey(PREDEFINED)) {
             throw new ApiError(
                     403,

@@ -3,9 +3,11 @@ package belt.operations.applications.compose;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.model.Dialect;
+import belt.model.ServiceName;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,16 @@ public record Compose(
     /// The names of the active services in the files.
     public Set<String> services() {
         return keys("services");
+    }
+
+    /// The name of a service in the cluster.
+    public String serviceName(String stack, String key) {
+        if (!dialect.has(Dialect.Rule.MAPPED_NAMES)) {
+            return ServiceName.of(stack, key);
+        }
+        var keys = new ArrayList<>(content.object("services").members().keySet());
+        keys.addAll(inactiveServices());
+        return ServiceName.of(stack, key, keys);
     }
 
     public Set<String> inactiveServices() {

@@ -14,6 +14,7 @@ import belt.model.Resources;
 import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
 import belt.model.ServiceMode;
+import belt.model.ServiceName;
 import belt.model.ServiceSettings;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
@@ -104,6 +105,10 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
 
         if (!names.stack().isEmpty()) {
             labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
+            String expected = service.has("network_mode") ? key : key.replace('.', '-');
+            if (!names.service(key).equals(names.stack() + "_" + expected)) {
+                labels.put(ServiceName.KEY_LABEL, key);
+            }
         }
         return labels;
     }

@@ -63,6 +63,10 @@ public final class DeployedProject {
     }
 
     public String key(ServiceSummary service) {
+        String key = service.labels().get(ServiceName.KEY_LABEL);
+        if (key != null) {
+            return key;
+        }
         // only its alias has the dots of the key
         return service.spec().task().networks().stream()
                 .flatMap(network -> network.aliases().stream())
