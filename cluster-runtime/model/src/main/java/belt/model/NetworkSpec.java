@@ -2,6 +2,7 @@ package belt.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The desired configuration of a network of the cluster.
 ///
@@ -82,5 +83,17 @@ public record NetworkSpec(
                 ipamOptions,
                 ranges,
                 configFrom);
+    }
+
+    /// The name of the reserved address that leads to a service.
+    public static String reservationOf(String service) {
+        return "service:" + service;
+    }
+
+    /// The reserved addresses that are further virtual addresses of a service.
+    public List<String> staticAddresses(String service) {
+        return ranges.stream()
+                .flatMap(range -> Stream.ofNullable(range.reserved().get(reservationOf(service))))
+                .toList();
     }
 }

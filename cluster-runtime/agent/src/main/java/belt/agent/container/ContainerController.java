@@ -266,6 +266,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             startWithin(id);
         }
         ContainerState started = require();
+        whileRunning(started);
         Optional<IngressBypass> bypass = started.ended() ? Optional.empty() : findBypass();
         if (bypass.isPresent()) {
             bypass.get().install(started);
@@ -277,6 +278,13 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             outages = watch.outages();
         }
         return observe(running);
+    }
+
+    /// Idempotent, and also called for a container that an earlier beltd has started.
+    private void whileRunning(ContainerState state) {
+        if (state.pid() != 0) {
+            networks.started(work.id(), state.pid());
+        }
     }
 
     private void listen(String id) {
@@ -377,6 +385,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     @Override
     public void seen(Optional<ContainerState> container) {
+        container.ifPresent(this::whileRunning);
         lock.lock();
         try {
             last = container.orElse(last);

@@ -66,4 +66,7 @@ public interface ContainerNetworks {
 
     /// Sets the name servers that resolve external names for the task; if empty, those of the node.
     void nameServers(TaskId task, List<String> addresses);
+
+    /// Names the first process of a task's container, so that queries can be forwarded from its network namespace.
+    default void started(TaskId task, long pid) {}
 }

@@ -574,6 +574,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     }
 
     @Override
+    public void started(TaskId task, long pid) {
+        resolvers.started(task.value(), pid);
+    }
+
+    @Override
     public void nameServers(TaskId task, List<String> addresses) {
         putNameServers(task.value(), TaskResolvers.CONTAINER, addresses);
     }

@@ -3,6 +3,7 @@ package belt.agent.network;
 import belt.api.NetworkMessage.Endpoint;
 import belt.core.AtomicFile;
 import belt.core.FileFailure;
+import belt.linux.NetNamespace;
 import belt.net.Cidr;
 import belt.overlay.names.ResolverFile;
 import belt.overlay.names.Upstreams;
@@ -12,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +31,11 @@ final class TaskResolvers implements Upstreams {
 
     private record Settings(String network, List<InetAddress> servers) {}
 
+    /// A container can send a query before the engine has reported its start.
+    private static final long START_SECONDS = 3;
+
+    private final Map<String, CompletableFuture<Optional<NetNamespace>>> namespaces =
+            new ConcurrentHashMap<>();
     private final Path file;
     private final Map<String, Settings> tasks = new ConcurrentHashMap<>();
 
@@ -46,11 +55,33 @@ final class TaskResolvers implements Upstreams {
                                         !address.contains("/") && Cidr.find(address).isPresent())
                                 .map(InetAddress::ofLiteral)
                                 .toList());
+        if (!addresses.isEmpty() && network.equals(CONTAINER)) {
+            namespaces.putIfAbsent(endpoint, new CompletableFuture<>());
+        }
         return !settings.equals(tasks.put(endpoint, settings));
     }
 
     void forget(String endpoint) {
+        namespaces.remove(endpoint);
         tasks.remove(endpoint);
+    }
+
+    void started(String endpoint, long pid) {
+        var namespace = namespaces.get(endpoint);
+        if (namespace != null) {
+            namespace.complete(Optional.of(NetNamespace.of(pid)));
+        }
+    }
+
+    @Override
+    public Optional<NetNamespace> findNamespace(String endpoint) {
+        var namespace = namespaces.get(endpoint);
+        return namespace == null
+                ? Optional.empty()
+                : namespace
+                        .copy()
+                        .completeOnTimeout(Optional.empty(), START_SECONDS, TimeUnit.SECONDS)
+                        .join();
     }
 
     /// Whether a local endpoint needs a name server on its network. The proxy joins a network of every routed service, but queries only one.

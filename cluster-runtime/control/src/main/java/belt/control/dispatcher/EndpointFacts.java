@@ -25,6 +25,7 @@ import belt.model.TaskState;
 import belt.model.TemplateField;
 import belt.model.TemplateValues;
 import belt.model.route.ProxyLabels;
+import belt.net.Cidr;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Computes what nodes receive about tasks, services and nodes on the cluster's networks. Without side effects.
@@ -194,9 +196,17 @@ final class EndpointFacts {
                 names.add(spec.container().hostname());
             }
             List<String> virtual =
-                    service.virtualAddresses().stream()
-                            .filter(each -> each.network().equals(wanted.target()))
-                            .flatMap(each -> plain(each).stream())
+                    Stream.concat(
+                                    service.virtualAddresses().stream()
+                                            .filter(each -> each.network().equals(wanted.target()))
+                                            .flatMap(each -> plain(each).stream()),
+                                    view
+                                            .network(wanted.target())
+                                            .orElseThrow()
+                                            .spec()
+                                            .staticAddresses(spec.name())
+                                            .stream()
+                                            .map(Cidr::canonical))
                             .toList();
             found.add(
                     new NetworkService(

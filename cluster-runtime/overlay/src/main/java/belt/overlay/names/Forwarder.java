@@ -1,5 +1,7 @@
 package belt.overlay.names;
 
+import belt.core.BeltException;
+import belt.linux.NetNamespace;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,14 +10,16 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Forwards queries to other name servers, byte for byte, from the node's own network.
+/// Forwards queries to other name servers, byte for byte.
 final class Forwarder {
     private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
     private static final int MAX_CONCURRENT = 1024;
@@ -33,27 +37,46 @@ final class Forwarder {
     }
 
     /// The first response; empty if there is none, or too many queries are waiting already.
-    Optional<byte[]> ask(List<InetAddress> servers, byte[] query, boolean stream) {
+    ///
+    /// @param origin the namespace from which to ask a server; empty to skip it
+    Optional<byte[]> ask(
+            List<InetAddress> servers,
+            Function<InetAddress, Optional<NetNamespace>> origin,
+            byte[] query,
+            boolean stream) {
         if (!free.tryAcquire()) {
             return Optional.empty();
         }
         try {
             for (InetAddress server : servers) {
+                NetNamespace from = origin.apply(server).orElse(null);
+                if (from == null) {
+                    continue;
+                }
                 try {
                     return Optional.of(
-                            stream ? overStream(server, query) : overDatagram(server, query));
-                } catch (IOException e) {
+                            stream
+                                    ? overStream(from, server, query)
+                                    : overDatagram(from, server, query));
+                } catch (IOException | BeltException e) {
                     LOG.debug("name server {} did not respond: {}", server, e.toString());
                 }
             }
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
             return Optional.empty();
         } finally {
             free.release();
         }
     }
 
-    private byte[] overDatagram(InetAddress server, byte[] query) throws IOException {
-        try (var socket = new DatagramSocket()) {
+    private byte[] overDatagram(NetNamespace from, InetAddress server, byte[] query)
+            throws IOException, InterruptedException {
+        try (DatagramSocket socket =
+                from.equals(NetNamespace.OWN)
+                        ? new DatagramSocket()
+                        : from.call(DatagramSocket::new)) {
             socket.connect(new InetSocketAddress(server, port));
             socket.setSoTimeout(timeoutMillis);
             socket.send(new DatagramPacket(query, query.length));
@@ -70,8 +93,12 @@ final class Forwarder {
         return length >= 12 && answer[0] == query[0] && answer[1] == query[1];
     }
 
-    private byte[] overStream(InetAddress server, byte[] query) throws IOException {
-        try (var socket = new Socket()) {
+    private byte[] overStream(NetNamespace from, InetAddress server, byte[] query)
+            throws IOException, InterruptedException {
+        try (Socket socket =
+                from.equals(NetNamespace.OWN)
+                        ? new Socket()
+                        : from.call(() -> SocketChannel.open().socket())) {
             socket.connect(new InetSocketAddress(server, port), timeoutMillis);
             socket.setSoTimeout(timeoutMillis);
             var out = new DataOutputStream(socket.getOutputStream());

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
@@ -287,8 +288,16 @@ public final class NameServer implements AutoCloseable {
             return Answers.reply(query, Rcode.NXDOMAIN, List.of()).toWire(limit);
         }
         return forwarder
-                .ask(upstreams.of(asker.id()), bytes, stream)
+                .ask(upstreams.of(asker.id()), server -> findOrigin(server, asker), bytes, stream)
                 .orElseGet(() -> Answers.reply(query, Rcode.SERVFAIL, List.of()).toWire(limit));
+    }
+
+    /// The node itself has no route to a name server on a network of the cluster.
+    private Optional<NetNamespace> findOrigin(InetAddress server, Asker asker) {
+        String address = server.getHostAddress();
+        return asker.networks().stream().anyMatch(network -> index.has(network.id(), address))
+                ? upstreams.findNamespace(asker.id())
+                : Optional.of(NetNamespace.OWN);
     }
 
     /// Stops serving a network.

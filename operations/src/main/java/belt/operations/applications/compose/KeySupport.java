@@ -54,7 +54,7 @@ final class KeySupport {
             }
         }
         new VolumesFrom(services).resolve();
-        new NetworkKeys(services).resolve();
+        new NetworkKeys(compose, services).resolve();
         services.values().stream()
                 .flatMap(service -> service.networks().stream())
                 .distinct()

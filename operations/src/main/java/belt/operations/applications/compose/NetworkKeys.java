@@ -1,12 +1,14 @@
 package belt.operations.applications.compose;
 
+import belt.client.JsonObject;
+import belt.net.Cidr;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Turns `container_name` and `links` into network aliases, and checks `network_mode` and static addresses.
-record NetworkKeys(Map<String, LocatedService> services) {
+record NetworkKeys(Compose compose, Map<String, LocatedService> services) {
     static final List<String> ADDRESSES = List.of("ipv4_address", "ipv6_address");
 
     void resolve() {
@@ -14,7 +16,7 @@ record NetworkKeys(Map<String, LocatedService> services) {
             checkMode(service);
             String name = service.keys().text("container_name");
             for (String network : service.networks()) {
-                ADDRESSES.forEach(key -> removeAddress(service, network, key));
+                ADDRESSES.forEach(key -> checkAddress(service, network, key));
                 if (!name.isEmpty()) {
                     addAlias(service, network, name);
                 }
@@ -52,11 +54,14 @@ record NetworkKeys(Map<String, LocatedService> services) {
         }
     }
 
-    private void removeAddress(LocatedService service, String network, String key) {
+    private void checkAddress(LocatedService service, String network, String key) {
         String address = service.keys().text("networks", network, key);
         if (address.isEmpty()) {
             return;
         }
+        boolean reserved =
+                compose.content().objects("networks", network, "ipam", "config").stream()
+                        .anyMatch(pool -> contains(pool, address));
         service.keys().remove("networks", network, key);
         Pattern use = Pattern.compile("(?<![0-9.])" + Pattern.quote(address) + "(?![0-9a-f])");
         List<String> users =
@@ -65,6 +70,21 @@ record NetworkKeys(Map<String, LocatedService> services) {
                         .map(LocatedService::name)
                         .toList();
         String path = "networks." + network + "." + key;
+        boolean mayBind =
+                use.matcher(
+                                service.keys().texts("entrypoint")
+                                        + " "
+                                        + service.keys().texts("command"))
+                        .find();
+        if (reserved
+                && !mayBind
+                && !service.keys().text("deploy", "endpoint_mode").equals("dnsrr")) {
+            service.keys().put(address, "networks", network, key);
+            service.note(
+                    path,
+                    "it becomes a virtual address; outgoing connections use another address of the subnet");
+            return;
+        }
         String reason =
                 "the cluster assigns addresses; use the name "
                         + service.name()
@@ -133,5 +153,12 @@ record NetworkKeys(Map<String, LocatedService> services) {
 
     private static String alias(String link) {
         return link.substring(link.indexOf(':') + 1);
+    }
+
+    /// Whether an entry of `ipam.config` contains an address.
+    static boolean contains(JsonObject pool, String address) {
+        return Cidr.find(pool.text("subnet"))
+                .flatMap(subnet -> Cidr.find(address).filter(subnet::contains))
+                .isPresent();
     }
 }

@@ -208,7 +208,7 @@ public final class ProjectConverter {
                                         pool.text("subnet"),
                                         pool.text("ip_range"),
                                         pool.text("gateway"),
-                                        pool.textMap("aux_addresses")))
+                                        reserved(key, pool)))
                         .toList();
         networks.put(
                 name,
@@ -225,5 +225,23 @@ public final class ProjectConverter {
                         ipam.textMap("options"),
                         ranges,
                         /* configFrom= */ ""));
+    }
+
+    /// A network cannot change, so it also reserves the static addresses of services whose profiles are not enabled.
+    private Map<String, String> reserved(String network, JsonObject pool) {
+        var reserved = new HashMap<>(pool.textMap("aux_addresses"));
+        if (!compose.dialect().has(Rule.SWARM_KEYS_ONLY)) {
+            var all = new HashMap<>(compose.inactive());
+            all.putAll(compose.section("services"));
+            all.forEach((key, service) -> {
+                for (String member : NetworkKeys.ADDRESSES) {
+                    if (service.find("networks", network, member) instanceof String address
+                            && NetworkKeys.contains(pool, address)) {
+                        reserved.put(NetworkSpec.reservationOf(names.service(key)), address);
+                    }
+                }
+            });
+        }
+        return reserved;
     }
 }

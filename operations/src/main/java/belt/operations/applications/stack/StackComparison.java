@@ -90,6 +90,11 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         if (spec.attachable() != before.attachable()) {
             differences.add("attachable: " + spec.attachable());
         }
+        for (String service : wanted.services().keySet()) {
+            spec.staticAddresses(service).stream()
+                    .filter(address -> !before.staticAddresses(service).contains(address))
+                    .forEach(address -> differences.add(address + " for " + service));
+        }
         if (spec.ipv6() && !before.ipv6()) {
             differences.add("enable_ipv6: true");
         }
