@@ -170,7 +170,8 @@ class ContainerFieldsTest {
                             "-p [::1]:8080:80/udp"),
                     new Sample("taskOptions", List.of("resume"), null, null),
                     new Sample("imageVolumes", List.of("/data"), null, null),
-                    new Sample("inheritedPorts", true, null, null));
+                    new Sample("inheritedPorts", true, null, null),
+                    new Sample("networkService", "vpn", null, null));
 
     /// belt implements these itself, or passes them to the engine as labels and mounts.
     private static final Set<String> CONVERTED_BY_AGENT =
@@ -182,7 +183,8 @@ class ContainerFieldsTest {
                     "privatePorts",
                     "taskOptions",
                     "imageVolumes",
-                    "inheritedPorts");
+                    "inheritedPorts",
+                    "networkService");
 
     private static final List<RecordComponent> COMPONENTS =
             List.of(ContainerSpec.class.getRecordComponents());

@@ -4,6 +4,7 @@ import belt.model.ContainerSpec;
 import belt.model.LogDriver;
 import belt.model.PortConfig;
 import belt.model.Resources;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,16 @@ public record NewContainer(
             List<Binding> ports,
             String network) {
         this(name, spec, labels, limits, logDriver, ports, network, List.of());
+    }
+
+    /// This container in the network namespace of another one.
+    ///
+    /// @param label records that container's id
+    public NewContainer inNetworkOf(String container, String label) {
+        var all = new HashMap<>(labels);
+        all.put(label, container);
+        return new NewContainer(
+                name, spec, all, limits, logDriver, List.of(), "container:" + container);
     }
 
     NewContainer withLogDriver(@Nullable LogDriver other) {

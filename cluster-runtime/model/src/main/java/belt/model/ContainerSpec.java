@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 /// @param taskOptions the words of its {@link TaskOption}s, including those of newer versions
 /// @param imageVolumes the targets of the mounts that belt has added for the image's `VOLUME` instructions
 /// @param inheritedPorts whether a Compose project keeps ports public because `stack deploy` had published them
+/// @param networkService the service whose container on the same node lends it its network stack; empty for none
 public record ContainerSpec(
         String image,
         Map<String, String> labels,
@@ -90,7 +91,8 @@ public record ContainerSpec(
         List<PrivatePort> privatePorts,
         List<String> taskOptions,
         List<String> imageVolumes,
-        boolean inheritedPorts) {
+        boolean inheritedPorts,
+        String networkService) {
     /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
     public static final String AWAIT_PORT = "belt.await-port";
 

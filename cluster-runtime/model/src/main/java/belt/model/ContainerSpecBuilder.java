@@ -48,6 +48,7 @@ public final class ContainerSpecBuilder {
     private List<String> taskOptions = List.of();
     private List<String> imageVolumes = List.of();
     private boolean inheritedPorts;
+    private String networkService = "";
 
     ContainerSpecBuilder() {}
 
@@ -93,6 +94,7 @@ public final class ContainerSpecBuilder {
         taskOptions = from.taskOptions();
         imageVolumes = from.imageVolumes();
         inheritedPorts = from.inheritedPorts();
+        networkService = from.networkService();
     }
 
     public ContainerSpecBuilder image(String value) {
@@ -290,6 +292,11 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder networkService(String value) {
+        networkService = value;
+        return this;
+    }
+
     public ContainerSpecBuilder imageVolumes(List<String> value) {
         imageVolumes = value;
         return this;
@@ -342,6 +349,7 @@ public final class ContainerSpecBuilder {
                 privatePorts,
                 taskOptions,
                 imageVolumes,
-                inheritedPorts);
+                inheritedPorts,
+                networkService);
     }
 }

@@ -70,6 +70,7 @@ public enum ServiceField {
     TASK_OPTIONS("task_options", "behaviour"),
     IMAGE_VOLUMES("image_volumes", "image volume"),
     INHERITED_PORTS("inherited_ports", "ports kept public"),
+    NETWORK_SERVICE("network_mode", "shared network stack"),
     DIALECT("dialect");
 
     private final String key;
@@ -169,6 +170,7 @@ public enum ServiceField {
             case TASK_OPTIONS -> container.taskOptions();
             case IMAGE_VOLUMES -> container.imageVolumes();
             case INHERITED_PORTS -> container.inheritedPorts();
+            case NETWORK_SERVICE -> container.networkService();
             case DIALECT -> spec.dialect();
         };
     }
@@ -270,6 +272,8 @@ public enum ServiceField {
                     to.changeContainer(c -> c.selinuxRelabel(source.selinuxRelabel()));
             case TASK_OPTIONS -> to.changeContainer(c -> c.taskOptions(source.taskOptions()));
             case IMAGE_VOLUMES -> to.changeContainer(c -> c.imageVolumes(source.imageVolumes()));
+            case NETWORK_SERVICE ->
+                    to.changeContainer(c -> c.networkService(source.networkService()));
             case INHERITED_PORTS ->
                     to.changeContainer(c -> c.inheritedPorts(source.inheritedPorts()));
         };

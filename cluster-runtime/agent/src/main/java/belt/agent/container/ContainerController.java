@@ -54,6 +54,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private final @Nullable ProjectFiles projectFiles;
     private final StartLimiter startLimiter;
     private final ContainerNetworks networks;
+    private final SharedNetwork sharedNetwork;
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -95,6 +96,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         this.projectFiles = projectFiles;
         this.startLimiter = startLimiter;
         this.networks = networks;
+        this.sharedNetwork = new SharedNetwork(work.spec().container(), engine, watch);
         this.creator = work.id();
         Duration requested = work.task().stopTimeout();
         this.grace = requested == null ? work.spec().container().stopGracePeriod() : requested;
@@ -115,10 +117,12 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     public Observation prepare() throws InterruptedException {
         Optional<ContainerState> inherited = findInherited();
         if (inherited.isPresent()
+                && sharedNetwork.isCurrent(inherited.get())
                 && (projectFiles == null
                         || projectFiles.canUpdate(
                                 work.spec().container(),
                                 FileUser.of(work, TaskLabels.creator(inherited.get()))))) {
+
             return takeOver(inherited.get());
         }
         Observation created = create();
@@ -198,8 +202,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
                             .mounts(projectFiles.prepare(filled, FileUser.of(work, creator)))
                             .build();
         }
-        return plan.container(
-                filled.change().image(images.engineName(filled.image())).build(), files, places);
+        return sharedNetwork.join(
+                plan.container(
+                        filled.change().image(images.engineName(filled.image())).build(),
+                        files,
+                        places));
     }
 
     private List<ContainerPlan.Place> places() throws InterruptedException {
@@ -284,6 +291,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     private void whileRunning(ContainerState state) {
         if (state.pid() != 0) {
             networks.started(work.id(), state.pid());
+            sharedNetwork.follow(state, exit);
         }
     }
 

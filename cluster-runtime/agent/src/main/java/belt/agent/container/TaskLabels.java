@@ -11,6 +11,7 @@ import java.util.Map;
 /// The labels that identify a task's container (swarm-semantics §1.5). They override the spec's labels.
 final class TaskLabels {
     static final String TASK_ID = "com.docker.swarm.task.id";
+    static final String SERVICE_NAME = "com.docker.swarm.service.name";
     static final String TASK_NAME = "com.docker.swarm.task.name";
     private static final String NODE_ID = "com.docker.swarm.node.id";
 
@@ -23,7 +24,7 @@ final class TaskLabels {
         labels.put(TASK_NAME, work.name());
         labels.put(NODE_ID, work.node().id().value());
         labels.put("com.docker.swarm.service.id", work.task().serviceId().value());
-        labels.put("com.docker.swarm.service.name", work.spec().name());
+        labels.put(SERVICE_NAME, work.spec().name());
         return labels;
     }
 

@@ -63,6 +63,19 @@ final class GroupPlaces {
         return groups.find(spec.name());
     }
 
+    /// The node of the task whose network stack a service shares; -1 if there is none. That task may be apart from the rest of its group.
+    int ownerNode(View view, ServiceSpec spec) {
+        return view
+                .serviceByName(spec.container().networkService())
+                .filter(owner -> !owner.spec().global())
+                .stream()
+                .flatMap(owner -> view.tasksOf(owner.id()).stream())
+                .filter(VolumeLocations::isLive)
+                .min(Comparator.comparingLong(Task::slot))
+                .map(task -> table.indexOf(task.nodeId()))
+                .orElse(-1);
+    }
+
     boolean isReserving(Task task) {
         return usage.isReserving(task);
     }
@@ -118,6 +131,13 @@ final class GroupPlaces {
                                     .filter(each ->
                                             fits
                                                     && each.getValue().canJoin(host)
+                                                    && members.getOrDefault(
+                                                                    each.getValue()
+                                                                            .spec()
+                                                                            .container()
+                                                                            .networkService(),
+                                                                    own)
+                                                            .canJoin(host)
                                                     && !id.equals(each.getKey().nodeId()))
                                     .map(each -> each.getKey().number())
                                     .toList();

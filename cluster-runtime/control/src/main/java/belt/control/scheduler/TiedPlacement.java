@@ -69,8 +69,17 @@ final class TiedPlacement {
     }
 
     private Decision byHost(View view, Task task, int intended) {
+        int owner = groups.ownerNode(view, spec);
+        if (owner >= 0
+                && volumes.accepts(task, owner)
+                && ClaimedPlace.of(view, spec, task.slot()).claims().isEmpty()) {
+            return new Decision.Place(owner, List.of());
+        }
         Task before = volumes.predecessor(task);
-        boolean first = spec.job() || task.slot() == firstSlot;
+        boolean first =
+                spec.job()
+                        || task.slot() == firstSlot
+                        || !spec.container().networkService().isEmpty();
         int previous =
                 table.indexOf(
                         before != null

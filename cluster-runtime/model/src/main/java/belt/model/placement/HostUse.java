@@ -58,6 +58,7 @@ record HostUse(
     boolean dependsOn(HostUse other) {
         return engine
                 || monitor
+                || spec.container().networkService().equals(other.spec.name())
                 || (connectsToHost() && other.listensOnHost())
                 || (networks.contains("bridge") && other.networks.contains("bridge"))
                 || (spec.container().ipcMode().equals("host")

@@ -66,7 +66,8 @@ final class ContainerSpecJson {
                 spec.objects("PrivatePorts").stream().map(PrivatePortJson::read).toList(),
                 spec.texts("TaskOptions"),
                 spec.texts("ImageVolumes"),
-                spec.flag("InheritedPorts"));
+                spec.flag("InheritedPorts"),
+                spec.text("NetworkService"));
     }
 
     private static Mount mount(Fields mount) {
@@ -228,6 +229,7 @@ final class ContainerSpecJson {
         o.textsIfAny("TaskOptions", spec.taskOptions());
         o.textsIfAny("ImageVolumes", spec.imageVolumes());
         o.flagIfTrue("InheritedPorts", spec.inheritedPorts());
+        o.textIfAny("NetworkService", spec.networkService());
     }
 
     private static void mount(JsonWriter out, Mount mount) {

@@ -148,7 +148,9 @@ final class ComposeOnlyKeys {
             }
             keys.remove(key);
         });
-        checkNamespace(service, "network_mode", List.of("host", "none", "bridge", "default"));
+        if (!keys.text("network_mode").matches("(service|container):.+")) {
+            checkNamespace(service, "network_mode", List.of("host", "none", "bridge", "default"));
+        }
         checkNamespace(service, "pid", List.of("host"));
         checkNamespace(service, "ipc", ContainerSpec.IPC_MODES);
         SecurityOptions.check(service);

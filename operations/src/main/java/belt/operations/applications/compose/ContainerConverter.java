@@ -73,6 +73,7 @@ record ContainerConverter(Namespace names, String key, JsonObject service) {
                 .privileges(SecurityOptions.convert(service, names.compose().directory()))
                 .domainname(service.text("domainname"))
                 .privileged(service.flag("privileged"))
+                .networkService(NetworkKeys.findOwner(service).map(names::service).orElse(""))
                 .pidMode(service.text("pid"))
                 .ipcMode(service.text("ipc"))
                 .devices(DeviceKeys.devices(service))

@@ -4,6 +4,7 @@ import belt.client.JsonObject;
 import belt.net.Cidr;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -42,11 +43,43 @@ record NetworkKeys(Compose compose, Map<String, LocatedService> services) {
         }
     }
 
-    private static void checkMode(LocatedService service) {
+    /// The key of the service that `network_mode` refers to.
+    static Optional<String> findOwner(JsonObject service) {
+        return Optional.of(service.text("network_mode"))
+                .filter(mode -> mode.startsWith("service:"))
+                .map(NetworkKeys::alias);
+    }
+
+    private void shareStack(LocatedService service, String mode) {
+        String name = alias(mode);
+        Optional<LocatedService> owner =
+                services.values().stream()
+                        .filter(other ->
+                                !other.name().equals(service.name())
+                                        && name.equals(
+                                                mode.startsWith("service:")
+                                                        ? other.name()
+                                                        : other.keys().text("container_name")))
+                        .findFirst();
+        if (owner.isEmpty()) {
+            service.reject(
+                    "network_mode", name + " is not another enabled service of this project");
+        } else if (!service.keys().objects("ports").isEmpty()) {
+            service.reject("ports", "publish them on " + name + ", whose network it shares");
+        } else {
+            service.keys().put("service:" + owner.get().name(), "network_mode");
+            service.dependOn(owner.get().name());
+        }
+    }
+
+    private void checkMode(LocatedService service) {
         String mode = service.keys().text("network_mode");
         if (!mode.isEmpty() && !service.networks().isEmpty()) {
             service.reject(
                     "network_mode", "it cannot be combined with networks; remove one of them");
+        }
+        if (mode.matches("(service|container):.+")) {
+            shareStack(service, mode);
         }
         if (Set.of("host", "none").contains(mode) && !service.keys().objects("ports").isEmpty()) {
             service.ignore("ports", "network_mode is " + mode);

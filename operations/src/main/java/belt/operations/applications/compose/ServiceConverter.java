@@ -161,7 +161,8 @@ record ServiceConverter(Namespace names, String key, JsonObject service) {
     }
 
     private List<NetworkAttachmentConfig> attachments() {
-        String mode = service.text("network_mode");
+        String mode =
+                NetworkKeys.findOwner(service).isPresent() ? "none" : service.text("network_mode");
         if (!mode.isEmpty()) {
             return List.of(
                     new NetworkAttachmentConfig(
