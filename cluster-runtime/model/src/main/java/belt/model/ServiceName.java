@@ -3,6 +3,7 @@ package belt.model;
 import belt.core.Sha256;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 
 /// The cluster's names for the services of compose files. A name is a DNS label, and is unique regardless of case.
 public final class ServiceName {
@@ -31,6 +32,15 @@ public final class ServiceName {
         return taken || name.length() > MAX_LENGTH || name.endsWith("-") || name.endsWith("_")
                 ? hashed(stack + "_" + key)
                 : name;
+    }
+
+    /// For a caller that knows the names of the project's services instead of their keys.
+    public static String among(String stack, String key, Collection<String> names) {
+        String name = of(stack, key);
+        return name.equals(stack + "_" + key.toLowerCase(Locale.ROOT))
+                        || !names.contains(hashed(stack + "_" + key))
+                ? name
+                : hashed(stack + "_" + key);
     }
 
     private static String plain(String stack, String key) {

@@ -80,7 +80,7 @@ final class ComposeBuild implements Command {
 
     /// Includes the services that run the image of a selected one.
     private List<ServiceBuild> select(Call call, StackSpec spec) {
-        Set<String> named = ProjectOptions.scoped(spec.name(), call.arguments());
+        Set<String> named = ProjectOptions.scoped(spec, call.arguments());
         Set<String> selected = call.has(dependencies) ? spec.withDependencies(named) : named;
         Collection<ServiceBuild> all = spec.source().builds().values();
         return all.stream()

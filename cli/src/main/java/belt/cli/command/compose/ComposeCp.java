@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.swarm.TaskConsole;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.model.ServiceName;
@@ -112,7 +113,11 @@ final class ComposeCp implements Command {
     private List<TaskSummary> containers(Call call, String key) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         DeployedProject deployed = project.deployed(call);
-        String name = ServiceName.of(project.name(call), key);
+        String name =
+                ServiceName.among(
+                        project.name(call),
+                        key,
+                        manager.services().list().stream().map(ServiceSummary::name).toList());
         List<TaskSummary> tasks =
                 deployed.services(manager, List.of()).stream()
                         .filter(service ->

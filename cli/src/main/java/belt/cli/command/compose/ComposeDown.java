@@ -7,6 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
@@ -151,14 +152,17 @@ final class ComposeDown implements Command {
     }
 
     private Predicate<String> selection(Call call, String name, ClusterClient manager) {
-        Set<String> named = ProjectOptions.scoped(name, call.arguments());
         if (project.isNameOnly(call)) {
-            project.deployed(call).services(manager, call.arguments()); // rejects unknown names
-            return service -> named.isEmpty() || named.contains(service);
+            List<String> named =
+                    project.deployed(call).services(manager, call.arguments()).stream()
+                            .map(ServiceSummary::name)
+                            .toList();
+            return service -> call.arguments().isEmpty() || named.contains(service);
         }
         Compose compose = project.read(call, call.arguments());
-        Set<String> active = ProjectOptions.scoped(name, compose.services());
-        Set<String> inactive = ProjectOptions.scoped(name, compose.inactiveServices());
+        Set<String> named = compose.serviceNames(name, call.arguments());
+        Set<String> active = compose.serviceNames(name, compose.services());
+        Set<String> inactive = compose.serviceNames(name, compose.inactiveServices());
         return service ->
                 active.contains(service)
                         ? named.isEmpty() || named.contains(service)

@@ -109,7 +109,7 @@ final class ComposeRun implements Command {
                         List.of(call.argument(0)),
                         false,
                         compose -> local.addAll(override(call, compose)));
-        String service = ServiceName.of(planned.project().spec().name(), call.argument(0));
+        String service = planned.project().spec().serviceName(call.argument(0));
         boolean attached = !call.has(process.detach);
         String name = jobName(call, planned.project(), service);
         var oneOff =

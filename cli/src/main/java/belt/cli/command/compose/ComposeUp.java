@@ -74,7 +74,7 @@ final class ComposeUp implements Command {
         Set<String> named =
                 call.arguments().isEmpty()
                         ? spec.services().keySet()
-                        : ProjectOptions.scoped(spec.name(), call.arguments());
+                        : ProjectOptions.scoped(spec, call.arguments());
         Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
         StackPlan plan = planned.project().select(services);
         Instant start = call.io().clock().instant();

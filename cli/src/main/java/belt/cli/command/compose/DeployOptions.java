@@ -101,7 +101,7 @@ final class DeployOptions {
         Set<String> recreated =
                 recreate
                         ? ProjectOptions.scoped(
-                                spec.name(), targets.isEmpty() ? compose.services() : targets)
+                                spec, targets.isEmpty() ? compose.services() : targets)
                         : Set.of();
         ProjectPlan plan =
                 application
@@ -123,9 +123,7 @@ final class DeployOptions {
     /// The policies of the selected services. The registries of the others must not fail the command.
     private Map<String, PullPolicy> pulls(Call call, StackSpec spec, List<String> targets) {
         Set<String> named =
-                targets.isEmpty()
-                        ? spec.services().keySet()
-                        : ProjectOptions.scoped(spec.name(), targets);
+                targets.isEmpty() ? spec.services().keySet() : ProjectOptions.scoped(spec, targets);
         Set<String> selected = call.has(noDeps) ? named : spec.withDependencies(named);
         var pulls = new HashMap<String, PullPolicy>();
         for (String service : spec.services().keySet()) {

@@ -4,12 +4,12 @@ import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
-import belt.model.ServiceName;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -90,9 +90,9 @@ final class ProjectOptions {
     }
 
     /// The names of services in the cluster.
-    static Set<String> scoped(String project, Collection<String> keys) {
+    static Set<String> scoped(StackSpec project, Collection<String> keys) {
         return keys.stream()
-                .map(key -> ServiceName.of(project, key))
+                .map(project::serviceName)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -54,7 +54,7 @@ record ServiceSelection(
         Compose compose = project.read(call, call.arguments());
         ServiceGraph graph = ServiceGraph.of(compose);
         Set<String> named =
-                ProjectOptions.scoped(
+                compose.serviceNames(
                         compose.name(),
                         call.arguments().isEmpty() ? compose.services() : call.arguments());
         Set<String> names =

@@ -90,7 +90,15 @@ final class PortForward implements Command {
                             new ComposeFiles.Request(List.of(), Optional.empty(), List.of(), true),
                             environment)
                     .map(files -> new ProjectReader(files, environment).name())
-                    .flatMap(project -> manager.services().find(ServiceName.of(project, name)));
+                    .flatMap(project ->
+                            manager.services()
+                                    .find(
+                                            ServiceName.among(
+                                                    project,
+                                                    name,
+                                                    manager.services().list().stream()
+                                                            .map(ServiceSummary::name)
+                                                            .toList())));
         } catch (BeltException.InvalidInput e) {
             call.out().warn("ignoring the Compose project in this directory: " + e.getMessage());
             return Optional.empty();

@@ -58,8 +58,7 @@ final class TiedPlacement {
         // A first claim on another node would separate the task from its group for good.
         boolean firstClaim =
                 !place.claims().isEmpty()
-                        && ClaimedPlace.of(view, spec, task.slot()).claims().isEmpty()
-                        && volumes.predecessor(task) == null;
+                        && ClaimedPlace.of(view, spec, task.slot()).claims().isEmpty();
         return switch (wish) {
             case Decision.Place(int node, _, var displaced) when node == place.node() ->
                     new Decision.Place(node, place.claims(), displaced);

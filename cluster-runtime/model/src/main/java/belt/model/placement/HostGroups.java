@@ -34,6 +34,12 @@ public final class HostGroups {
                 && !spec.exec();
     }
 
+    /// Whether a spec uses its host, or describes itself to a proxy that may do so.
+    public static boolean mayFormGroup(ServiceSpec spec) {
+        HostUse use = HostUse.of(spec);
+        return use.isDependent() || use.isAdvertised();
+    }
+
     /// The group of a service. A one-off job joins the services that it depends on, but does not tie them to each other.
     public Optional<HostGroup> find(String service) {
         HostUse start = services.get(service);

@@ -295,7 +295,9 @@ public final class NameServer implements AutoCloseable {
     /// The node itself has no route to a name server on a network of the cluster.
     private Optional<NetNamespace> findOrigin(InetAddress server, Asker asker) {
         String address = server.getHostAddress();
-        return asker.networks().stream().anyMatch(network -> index.has(network.id(), address))
+        return !server.isLoopbackAddress()
+                        && asker.networks().stream()
+                                .anyMatch(network -> index.has(network.id(), address))
                 ? upstreams.findNamespace(asker.id())
                 : Optional.of(NetNamespace.OWN);
     }

@@ -207,7 +207,10 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     String serviceOf(ComposeContainer container) {
-        return ServiceName.of(name, container.service());
+        return ServiceName.of(
+                name,
+                container.service(),
+                containers.stream().map(ComposeContainer::service).toList());
     }
 
     /// The ID of the image that each service keeps: all do, unless their file now names another one.

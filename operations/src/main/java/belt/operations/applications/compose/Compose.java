@@ -8,12 +8,14 @@ import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// An application as one or several compose files describe it: merged, with variables filled in, all in the long form and every path
 /// absolute.
@@ -124,6 +126,10 @@ public record Compose(
         var keys = new ArrayList<>(content.object("services").members().keySet());
         keys.addAll(inactiveServices());
         return ServiceName.of(stack, key, keys);
+    }
+
+    public Set<String> serviceNames(String stack, Collection<String> keys) {
+        return keys.stream().map(key -> serviceName(stack, key)).collect(Collectors.toSet());
     }
 
     public Set<String> inactiveServices() {

@@ -3,7 +3,6 @@ package belt.operations.applications.deploy;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.Dialect;
-import belt.model.ServiceName;
 import belt.model.state.StackReleases;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.adoption.ExistingProject;
@@ -106,7 +105,7 @@ public final class Application {
                                                 .variable(ProjectReader.NAME_VARIABLE)
                                                 .isPresent()),
                                 compose.inactiveServices().stream()
-                                        .map(key -> ServiceName.of(name, key))
+                                        .map(key -> compose.serviceName(name, key))
                                         .collect(Collectors.toSet()))),
                 Restarts.ALWAYS);
     }
@@ -149,7 +148,7 @@ public final class Application {
         }
         Set<String> inactive =
                 compose.inactiveServices().stream()
-                        .map(key -> ServiceName.of(spec.name(), key))
+                        .map(key -> compose.serviceName(spec.name(), key))
                         .collect(Collectors.toSet());
         Optional<ExistingProject> existing =
                 ExistingProject.find(manager, spec, live, inactive, out);

@@ -8,6 +8,7 @@ import belt.model.ContainerReuse;
 import belt.model.PortConfig;
 import belt.model.PublishMode;
 import belt.model.ServiceSpec;
+import belt.model.placement.HostGroups;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.Dependency;
@@ -139,6 +140,9 @@ public sealed interface ServiceStep extends StackStep {
         public void execute(StackRun run) throws InterruptedException {
             run.migrations().awaitEnd(spec);
             ClusterClient manager = run.manager();
+            if (HostGroups.mayFormGroup(spec)) {
+                var _ = run.findFirstNode(spec); // warns if data keeps its group apart
+            }
             ServiceSpec wanted = ResourceKind.withFileIds(manager, file);
             manager.services()
                     .change(

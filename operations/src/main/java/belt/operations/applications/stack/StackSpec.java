@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
+import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;
 import belt.operations.applications.service.Dependency;
@@ -188,5 +189,10 @@ public record StackSpec(
     /// @param pulls by service name; the other services get the default policy
     public StackSpec withPulls(Map<String, PullPolicy> pulls) {
         return new StackSpec(name, networks, files, services, source.withPulls(pulls));
+    }
+
+    /// The name in the cluster of the service with this key in the files.
+    public String serviceName(String key) {
+        return ServiceName.among(name, key, services.keySet());
     }
 }
