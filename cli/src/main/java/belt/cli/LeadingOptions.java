@@ -49,6 +49,31 @@ final class LeadingOptions {
 
     /// @param words the words from the first that is no option of belt's
     static List<String> moved(List<String> words, Tree tree) {
+        return withStopTimeout(move(words, tree));
+    }
+
+    /// For these commands, `--timeout` with a unit is belt's global option, and with plain seconds it is Compose's `-t`.
+    private static List<String> withStopTimeout(List<String> words) {
+        if (words.size() < 3
+                || !words.getFirst().equals("compose")
+                || !Set.of("down", "restart").contains(words.get(1))) {
+            return words;
+        }
+        var result = new ArrayList<String>();
+        for (String word : words) {
+            if (word.matches("--timeout=[0-9]+")) {
+                result.addAll(List.of("-t", word.substring(word.indexOf('=') + 1)));
+                continue;
+            }
+            if (word.matches("[0-9]+") && result.getLast().equals("--timeout")) {
+                result.set(result.size() - 1, "-t");
+            }
+            result.add(word);
+        }
+        return result;
+    }
+
+    private static List<String> move(List<String> words, Tree tree) {
         if (words.size() < 3
                 || !words.get(1).startsWith("-")
                 || tree.find(words.getFirst()).isPresent()

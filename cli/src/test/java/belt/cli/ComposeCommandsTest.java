@@ -369,7 +369,7 @@ class ComposeCommandsTest {
                 .matches("exec -i -e A=b -u me -w /tmp \\w{64} ls -f\n");
         compose(5, "exec --index 2 db ls");
         compose(2, "run -v /a:/b db");
-        compose(0, "down");
+        compose(0, "down --remove-orphans");
         assertThat(services()).isEmpty();
     }
 
@@ -471,7 +471,5 @@ class ComposeCommandsTest {
         assertThat(run.err).contains("files written to /out stay on the node");
         compose(2, "cp web:/out .");
         assertThat(run.err).contains("belt compose exec").doesNotContain("compose up");
-        compose(0, "down -t 1");
-        assertThat(run.err).contains("stop_grace_period");
     }
 }

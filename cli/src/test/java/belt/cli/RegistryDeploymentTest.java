@@ -9,6 +9,7 @@ import belt.daemon.testkit.TestCluster;
 import belt.http.server.ApiHandler;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import belt.spec.ApiError;
 import java.io.IOException;
@@ -210,5 +211,73 @@ class RegistryDeploymentTest {
         login("ann:second");
         belt(0, "stack deploy shop");
         assertThat(loginOf(web().spec())).contains("second");
+    }
+
+    @Test
+    void aMovedTagIsIgnoredUntilItIsPulled() {
+        belt(0, "compose pull");
+        latest = "2";
+        for (String removal :
+                List.of(
+                        "compose down",
+                        "compose down web",
+                        "compose down -v",
+                        "compose rm -s -f",
+                        "stack rm shop")) {
+            belt(0, "compose up -d");
+            assertThat(web().spec().image()).as("before " + removal).endsWith("1");
+            belt(0, removal);
+        }
+        belt(0, "compose -p renamed up -d");
+        assertThat(world.served().nodes().api().services().require("renamed_web").image())
+                .endsWith("1");
+        belt(0, "compose -p renamed down --rmi all");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("2");
+    }
+
+    @Test
+    void aPullTakesEffectAtTheNextDeploymentAndARollbackRevertsIt() {
+        belt(0, "compose up -d");
+        latest = "2";
+        BeltRun ci = world.pipeline(folder, "deploy");
+        ci.env.putAll(Map.of("DOCKER_CONFIG", folder.toString(), "COMPOSE_PROJECT_NAME", "shop"));
+        ci.belt(0, "compose", "pull");
+        latest = "3";
+        assertThat(tasks()).hasSize(1);
+        belt(0, "compose run -d web");
+        assertThat(world.served().nodes().tasks().all().getLast().spec().image()).endsWith("2");
+        assertThat(web().spec().image()).endsWith("1");
+        ci.belt(0, "compose", "down", "--remove-orphans");
+        ci.belt(0, "compose", "up", "-d");
+        assertThat(web().spec().image()).endsWith("2");
+
+        belt(0, "compose rollback -y");
+        belt(0, "compose down -v");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("1");
+    }
+
+    @Test
+    void aPullFollowsThePolicyAndReportsFailures() {
+        password = "second";
+        belt(1, "compose pull");
+        belt(0, "compose pull --ignore-pull-failures");
+        belt(0, "compose pull other");
+        run.env.put("POLICY", "never");
+        belt(0, "compose pull");
+        belt(1, "compose pull --policy always");
+    }
+
+    @Test
+    void aProjectWithoutRecordsKeepsItsImages() {
+        belt(0, "compose up -d");
+        var resources = world.served().nodes().api().resources();
+        resources.remove(ImageTags.KIND, ImageTags.NAME);
+        resources.remove(StackReleases.KIND, "shop");
+        latest = "2";
+        belt(0, "compose down -v");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("1");
     }
 }

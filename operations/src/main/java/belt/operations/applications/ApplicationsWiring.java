@@ -11,13 +11,16 @@ import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.monitor.MonitorRules;
 import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.stack.ImageLogins;
+import belt.operations.applications.stack.ImagePulls;
 import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.MachinesWiring;
@@ -55,6 +58,18 @@ public final class ApplicationsWiring {
     public ImageBuilds imageBuilds(Map<String, Secret> logins) {
         return new ImageBuilds(
                 access.apis(), imageDelivery(), context.out(), context.interrupts(), logins);
+    }
+
+    public ImagePulls imagePulls(StackSpec stack) throws InterruptedException {
+        var logins =
+                new ImageLogins(
+                        RegistryLogins.available(
+                                context.environment(), stack, context.out()::warnOnce),
+                        Images.LoginScope.PRIVATE);
+        return new ImagePulls(
+                access.apis(),
+                new Images(context.out(), logins, context.environment().clock()),
+                new ImageInspector(access.apis(), context.interrupts()));
     }
 
     public Deployer deployer(ImageLogins logins) {

@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
@@ -10,37 +11,53 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
-import belt.model.ServiceVolumes;
+import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.model.state.StackReleases;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.adoption.Adopter;
-import belt.operations.applications.compose.Compose;
-import belt.operations.applications.compose.ProjectVolumes;
 import belt.operations.applications.deploy.DeploymentPorts;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectRemoval;
+import belt.operations.applications.project.RemovalScope;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.TagRecorder;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
+import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// `belt compose down`.
 final class ComposeDown implements Command {
+    private enum Rmi {
+        LOCAL,
+        ALL
+    }
+
     private final Opt<Boolean> volumes =
             Opt.flag("-v, --volumes")
                     .help("also delete named and anonymous volumes (risk: data-loss)");
     private final Opt<Boolean> removeOrphans =
-            Opt.flag("--remove-orphans").help("also remove services that the files do not define");
-    private final Opt<Integer> stopTimeout =
-            Opt.number("-t", "SECONDS")
-                    .help("accepted for compatibility; stop_grace_period applies instead");
+            Opt.flag("--remove-orphans")
+                    .help(
+                            "also remove one-off containers and services that the files do not define");
+    private final Opt<Duration> stopTimeout = ComposeStop.timeoutOption("-t");
+    private final Opt<Rmi> rmi =
+            Opt.of("--rmi", "TYPE", text -> Globals.choice(Rmi.values(), text))
+                    .help("also remove images: local for those that were built, or all");
     private final ProjectOptions project = new ProjectOptions();
 
     @Override
@@ -51,12 +68,13 @@ final class ComposeDown implements Command {
                                 "compose down",
                                 "Remove the services and networks of a Compose project")
                         .arguments("[SERVICE…]")
-                        .options(volumes, removeOrphans, stopTimeout)
+                        .options(volumes, removeOrphans, stopTimeout, rmi)
                         .example("belt compose down", "remove the project but keep its volumes")
                         .example(
                                 "belt compose down -v -y --accept-risk data-loss",
                                 "also delete the volumes, without prompting")
-                        .note("External volumes and the data in bind mounts are never deleted.");
+                        .note(
+                                "External volumes and the data in bind mounts are never deleted. Without -v, the releases and their secrets are kept for rollbacks.");
         return project.addTo(spec);
     }
 
@@ -64,24 +82,33 @@ final class ComposeDown implements Command {
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
         String name = project.name(call);
-        if (call.given(stopTimeout)) {
-            call.out()
-                    .warn(
-                            "-t has no effect: each container gets the stop_grace_period with which it was deployed (10s by default)");
-        }
         ClusterClient manager = call.apis().manager().client();
         Adopter adopter = new ApplicationsWiring(call.invocation()).adopter();
         if (adopter.findUnfinished(name).isPresent()) {
             return undoAdoption(call, name, adopter);
         }
         LiveStack live = LiveStack.of(manager);
-        var removal = ProjectRemoval.of(name, live, selection(call, name, manager));
+        Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);
+        RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
+        boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);
+        boolean reset = call.has(volumes) && call.arguments().isEmpty();
+        var removal =
+                ProjectRemoval.of(
+                        name,
+                        live,
+                        service -> scope.selects(service, orphans),
+                        !reset && manager.resources().supports(StackReleases.KIND));
+        Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
-                call.has(volumes) ? findVolumes(call, deletion, removal) : List.of();
+                call.has(volumes) ? findVolumes(call, deletion, scope, removal) : List.of();
         var changes = new ArrayList<>(removal.plan().planned());
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
         changes.addAll(ports.plan());
+        images.keySet().forEach(image -> changes.add(PlannedChange.remove("image", image, "")));
+        if (reset && releases.isPresent() && live.of(name).isEmpty()) {
+            changes.add(PlannedChange.remove("releases", name, ""));
+        }
         targets.forEach(each ->
                 changes.add(
                         PlannedChange.remove(
@@ -122,7 +149,9 @@ final class ComposeDown implements Command {
                     }
                 })
                 .run(() -> {
+                    stop(call, scope, removal);
                     DeployRun.remove(call, removal.plan(), ports);
+                    removeImages(call, images);
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }
@@ -151,55 +180,98 @@ final class ComposeDown implements Command {
         }
     }
 
-    private Predicate<String> selection(Call call, String name, ClusterClient manager) {
-        if (project.isNameOnly(call)) {
-            List<String> named =
-                    project.deployed(call).services(manager, call.arguments()).stream()
-                            .map(ServiceSummary::name)
-                            .toList();
-            return service -> call.arguments().isEmpty() || named.contains(service);
+    private RemovalScope scope(Call call, LiveStack own, StackReleases releases) {
+        List<ServiceSpec> deployed =
+                Stream.concat(
+                                own.services().stream().map(ServiceSummary::spec),
+                                releases.savedSpecs())
+                        .filter(spec -> !OneOff.isOne(spec))
+                        .toList();
+        // Only the files know the volumes of a project whose releases are gone.
+        if (!project.isNameOnly(call) || (deployed.isEmpty() && call.has(volumes))) {
+            return RemovalScope.ofFiles(
+                    project.read(call, call.arguments()), call.arguments(), deployed);
         }
-        Compose compose = project.read(call, call.arguments());
-        Set<String> named = compose.serviceNames(name, call.arguments());
-        Set<String> active = compose.serviceNames(name, compose.services());
-        Set<String> inactive = compose.serviceNames(name, compose.inactiveServices());
-        return service ->
-                active.contains(service)
-                        ? named.isEmpty() || named.contains(service)
-                        : call.has(removeOrphans) && !inactive.contains(service);
+        DeployedProject names = project.deployed(call);
+        List<String> named =
+                own.services().stream()
+                        .filter(each -> call.arguments().contains(names.key(each)))
+                        .map(ServiceSummary::name)
+                        .toList();
+        return RemovalScope.ofName(
+                service -> call.arguments().isEmpty() || named.contains(service),
+                deployed,
+                releases.prerequisites());
+    }
+
+    /// Dependents exit before their dependencies. A service that cannot be stopped first is still removed.
+    private void stop(Call call, RemovalScope scope, ProjectRemoval removal)
+            throws InterruptedException {
+        List<ServiceSummary> services =
+                removal.removed().stream().filter(each -> each.running() > 0).toList();
+        try {
+            project.deployed(call)
+                    .lifecycle()
+                    .stop(services, scope.graph(), call.find(stopTimeout).orElse(null), _ -> {});
+        } catch (BeltException.OperationFailed
+                | BeltException.InvalidInput
+                | BeltException.Refused
+                | BeltException.NotFound e) {
+            call.out()
+                    .warn(
+                            "removing services without waiting for their containers: "
+                                    + e.getMessage());
+        }
+    }
+
+    /// The services by the name of their image. Pushed images are kept, because the cluster may have the only copy.
+    private Map<String, ServiceSpec> findImages(
+            Call call, RemovalScope scope, ProjectRemoval removal) {
+        var images = new TreeMap<String, ServiceSpec>();
+        for (ServiceSpec spec : call.given(rmi) ? scope.images() : List.<ServiceSpec>of()) {
+            String image = spec.image().replaceFirst("@.*", "");
+            if (!removal.isUsed(image)
+                    && ClusterImage.find(image)
+                            .map(ClusterImage::isBuild)
+                            .orElse(call.get(rmi) == Rmi.ALL && !HelloSource.makes(image))) {
+                images.put(image, spec);
+            }
+        }
+        return images;
+    }
+
+    private static void removeImages(Call call, Map<String, ServiceSpec> images)
+            throws InterruptedException {
+        new TagRecorder(call.apis().recentManager()).forget(images.values());
+        for (String image : images.keySet()) {
+            if (ClusterImage.find(image).isPresent()) {
+                new ApplicationsWiring(call.invocation()).imageDelivery().untag(image);
+            }
+        }
     }
 
     private List<VolumeDeletion.Target> findVolumes(
-            Call call, VolumeDeletion deletion, ProjectRemoval removal)
+            Call call, VolumeDeletion deletion, RemovalScope scope, ProjectRemoval removal)
             throws InterruptedException {
-        Compose compose = project.read(call, call.arguments());
-        Predicate<String> own =
-                ProjectVolumes.of(
-                        compose,
-                        call.arguments().isEmpty() ? compose.services() : call.arguments());
         var unused = new ArrayList<VolumeDeletion.Target>();
-        for (VolumeDeletion.Target target : deletion.find(own)) {
-            if (includes(removal.mounted(), target.volume())) {
+        for (VolumeDeletion.Target target : deletion.find(scope.volumes())) {
+            if (removal.isMounted(target.volume())) {
                 call.out().warn("volume " + target.volume() + " is kept: another service uses it");
             } else if (project.isNameOnly(call)
-                    && !target.volume().startsWith(compose.name() + "_")) {
-                // the file in this directory may belong to another project
+                    && !target.volume().startsWith(project.name(call) + "_")) {
+                // It may belong to another project.
                 call.out()
                         .warn(
                                 "volume "
                                         + target.volume()
                                         + " is kept: it is not named after project "
-                                        + compose.name()
+                                        + project.name(call)
                                         + "; belt volume rm deletes it");
             } else {
                 unused.add(target);
             }
         }
         return unused;
-    }
-
-    private static boolean includes(Set<String> names, String volume) {
-        return names.stream().anyMatch(name -> ServiceVolumes.matches(name, volume));
     }
 
     private int undoAdoption(Call call, String name, Adopter adopter) throws InterruptedException {

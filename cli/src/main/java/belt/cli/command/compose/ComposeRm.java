@@ -12,6 +12,7 @@ import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.ProjectLifecycle;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ReleaseStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
@@ -60,7 +61,9 @@ final class ComposeRm implements Command {
                         .toList();
         StackPlan plan =
                 StackPlan.removal(
-                        project.name(call), new LiveStack(List.of(), List.of(), services));
+                        project.name(call),
+                        new LiveStack(List.of(), List.of(), services),
+                        List.of(new ReleaseStep.SaveRelease()));
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(plan));
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =

@@ -227,7 +227,7 @@ final class ComposeRun implements Command {
         if (call.has(remove)) {
             call.out()
                     .warn(
-                            "--rm has no effect with --detach: belt compose down or up --remove-orphans removes the container");
+                            "--rm has no effect with --detach: belt compose down --remove-orphans removes the container");
         }
         call.out().result(Result.of("service", job, "created"), job);
         return Exit.DONE;

@@ -65,6 +65,14 @@ final class ProjectOptions {
                         || ComposeFiles.find(request(call), environment(call)).isEmpty());
     }
 
+    /// Whether `COMPOSE_REMOVE_ORPHANS` is set.
+    boolean removesOrphans(Call call) {
+        return environment(call)
+                .variable("COMPOSE_REMOVE_ORPHANS")
+                .filter(value -> value.matches("(?i)1|t|true|y"))
+                .isPresent();
+    }
+
     boolean isNamedAfterDirectory(Call call) {
         return reader(call).findExplicitName().isEmpty();
     }

@@ -77,6 +77,11 @@ public record StackReleases(
         return currentSaved ? earlier.subList(0, earlier.size() - 1) : earlier;
     }
 
+    /// The specs of the current release, if it is saved.
+    public Stream<ServiceSpec> savedSpecs() {
+        return currentSaved ? earlier.getLast().specs() : Stream.empty();
+    }
+
     /// The specs whose images, secrets and configs must be kept.
     public Stream<ServiceSpec> specs() {
         return Stream.concat(earlier.stream().flatMap(Release::specs), skippedJobs.stream());

@@ -1,61 +1,81 @@
 package belt.operations.applications.project;
 
 import belt.client.ServiceSummary;
+import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ReleaseStep;
 import belt.operations.applications.stack.StackPlan;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// What `compose down` removes.
 ///
 /// @param kept the project's services that stay
-/// @param mounted the volumes that any remaining service of the cluster mounts, possibly with the slot's template
-public record ProjectRemoval(StackPlan plan, List<String> kept, Set<String> mounted) {
-    /// A one-off job goes with its service, and backup jobs go with the last service. Networks, secrets and configs stay while they are used.
+/// @param remaining all services of the cluster that stay
+public record ProjectRemoval(
+        StackPlan plan,
+        List<ServiceSummary> removed,
+        List<String> kept,
+        List<ServiceSpec> remaining) {
+    /// Backup jobs go with the last service. Networks stay while they are used, and secrets and configs while the releases stay.
     ///
-    /// @param selected tests the name of a service
-    public static ProjectRemoval of(String project, LiveStack live, Predicate<String> selected) {
+    /// @param keepReleases false to delete the releases with the last service
+    public static ProjectRemoval of(
+            String project,
+            LiveStack live,
+            Predicate<ServiceSummary> selected,
+            boolean keepReleases) {
         LiveStack own = live.of(project);
-        Map<Boolean, List<ServiceSummary>> services =
-                own.services().stream()
-                        .filter(each -> BackupSpecs.findVolume(each.spec()).isEmpty())
-                        .collect(
-                                Collectors.partitioningBy(each ->
-                                        selected.test(
-                                                each.labels()
-                                                        .getOrDefault(OneOff.LABEL, each.name()))));
-        List<String> kept =
-                services.getOrDefault(false, List.of()).stream().map(ServiceSummary::name).toList();
+        Predicate<ServiceSummary> backup = each -> BackupSpecs.findVolume(each.spec()).isPresent();
+        List<ServiceSummary> kept =
+                own.services().stream().filter(backup.or(selected).negate()).toList();
+        boolean last = kept.stream().allMatch(each -> OneOff.isOne(each.spec()));
+        boolean forget = kept.isEmpty() && !keepReleases;
         List<ServiceSummary> removed =
-                kept.isEmpty() ? own.services() : services.getOrDefault(true, List.of());
+                own.services().stream()
+                        .filter(each -> backup.test(each) ? last : !kept.contains(each))
+                        .toList();
         var used = new HashSet<String>();
-        var mounted = new HashSet<String>();
+        var remaining = new ArrayList<ServiceSpec>();
         for (ServiceSummary service : live.services()) {
             if (!removed.contains(service)) {
                 service.spec().task().networks().forEach(network -> used.add(network.target()));
                 service.spec().container().files().forEach(file -> used.add(file.id()));
-                new ServiceVolumes(service.spec())
-                        .mounts()
-                        .forEach(mount -> mounted.add(mount.volume()));
+                remaining.add(service.spec());
             }
         }
         var objects =
                 new LiveStack(
                         own.networks().stream().filter(each -> !used.contains(each.id())).toList(),
                         own.files().stream()
-                                .filter(each -> kept.isEmpty() && !used.contains(each.id()))
+                                .filter(each -> forget && !used.contains(each.id()))
                                 .toList(),
                         // dependents were created last
                         removed.stream()
                                 .sorted(Comparator.comparing(ServiceSummary::createdAt).reversed())
                                 .toList());
-        return new ProjectRemoval(StackPlan.removal(project, objects), kept, mounted);
+        var save = new ReleaseStep.SaveRelease();
+        return new ProjectRemoval(
+                StackPlan.removal(
+                        project,
+                        objects,
+                        forget ? List.of(save, new ReleaseStep.ForgetReleases()) : List.of(save)),
+                objects.services(),
+                kept.stream().map(ServiceSummary::name).toList(),
+                remaining);
+    }
+
+    public boolean isMounted(String volume) {
+        return remaining.stream().anyMatch(spec -> new ServiceVolumes(spec).mounts(volume));
+    }
+
+    /// @param image without a digest
+    public boolean isUsed(String image) {
+        return remaining.stream().anyMatch(spec -> (spec.image() + "@").startsWith(image + "@"));
     }
 }

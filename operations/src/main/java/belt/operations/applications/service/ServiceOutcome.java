@@ -47,6 +47,10 @@ public final class ServiceOutcome {
             return false;
         }
         List<TaskSummary> tasks = upToDate.of(service);
+        if (service.spec().stopped()
+                && tasks.stream().anyMatch(task -> task.state() == TaskState.SHUTDOWN)) {
+            return false;
+        }
         return tasks.stream().anyMatch(task -> task.state() == TaskState.COMPLETE)
                 && tasks.stream().allMatch(task -> task.state().compareTo(TaskState.RUNNING) > 0);
     }

@@ -149,18 +149,21 @@ final class DataChanges {
             Collection<ServiceSpec> defined,
             Set<String> inactive) {
         var found = new HashMap<String, ServiceSpec>();
+        var later = new ArrayList<ServiceSpec>();
         for (Release release : history) {
-            List<ServiceSpec> added =
-                    defined.stream()
-                            .filter(spec ->
-                                    ReleaseState.find(release.specs(), spec.name()).isEmpty())
-                            .toList();
+            Predicate<ServiceSpec> isNew =
+                    spec -> ReleaseState.find(release.specs(), spec.name()).isEmpty();
+            List<ServiceSpec> added = defined.stream().filter(isNew).toList();
+            List<ServiceSpec> successors = later.stream().filter(isNew).toList();
+            release.specs().forEach(later::add);
             List<ServiceSpec> abandoned =
                     release.specs()
                             .filter(old ->
                                     !inactive.contains(old.name())
                                             && ReleaseState.find(defined.stream(), old.name())
                                                     .isEmpty())
+                            .filter(old ->
+                                    successors.stream().noneMatch(spec -> resembles(old, spec)))
                             .filter(old ->
                                     added.stream()
                                             .noneMatch(spec ->
@@ -169,11 +172,7 @@ final class DataChanges {
             for (ServiceSpec spec : deployed) {
                 ReleaseState.find(release.specs(), spec.name())
                         .or(() ->
-                                abandoned.stream()
-                                        .filter(old ->
-                                                hasSameImage(old, spec)
-                                                        && hasCommonTarget(old, spec))
-                                        .findFirst())
+                                abandoned.stream().filter(old -> resembles(old, spec)).findFirst())
                         .ifPresent(old -> found.putIfAbsent(spec.name(), old));
             }
         }
@@ -191,9 +190,11 @@ final class DataChanges {
                                         .isPresent());
     }
 
-    private static boolean hasCommonTarget(ServiceSpec old, ServiceSpec spec) {
-        return !old.container().imageVolumes().isEmpty()
-                || DataChange.targets(old).anyMatch(DataChange.targets(spec).toList()::contains);
+    private static boolean resembles(ServiceSpec old, ServiceSpec spec) {
+        return hasSameImage(old, spec)
+                && (!old.container().imageVolumes().isEmpty()
+                        || DataChange.targets(old)
+                                .anyMatch(DataChange.targets(spec).toList()::contains));
     }
 
     /// The services of the most recent project that this new one appears to continue, by their new names.
@@ -213,11 +214,7 @@ final class DataChanges {
                             .toList();
             StackReleases releases = other.value();
             var matches = new HashMap<String, ServiceSpec>();
-            Stream.concat(
-                            releases.currentSaved()
-                                    ? releases.earlier().getLast().specs()
-                                    : Stream.empty(),
-                            live.stream())
+            Stream.concat(releases.savedSpecs(), live.stream())
                     .filter(old ->
                             old.name().startsWith(other.name())
                                     && BackupSpecs.findVolume(old).isEmpty())

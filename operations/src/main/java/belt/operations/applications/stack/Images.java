@@ -253,7 +253,7 @@ public final class Images {
         return stack.source().builds().containsKey(spec.name());
     }
 
-    Map<String, PinnedImage> request(
+    private Map<String, PinnedImage> request(
             ClusterClient manager, Set<String> images, Map<String, BeltException> failures)
             throws InterruptedException {
         List<Fanout.Job<ImageDistribution>> jobs =

@@ -57,7 +57,7 @@ public final class RollbackPlanner {
     private Rollback plan() {
         ReleaseState state = ReleaseState.read(manager, stack, live);
         Release release = state.stored().findPrevious().orElseThrow(() -> noRelease(state));
-        StackSpec wanted = replacingFilesOfJobs(restored(release));
+        StackSpec wanted = replacingFilesOfJobs(restored(release, state.stored()));
         var steps = new ArrayList<StackStep>();
         steps.add(Images.inspectionOfRelease(wanted, live));
         steps.add(new ReleaseStep.RestoreRelease(stack, state));
@@ -187,7 +187,7 @@ public final class RollbackPlanner {
                         !mount.seedOnly() && new ServiceVolumes(spec).mounts(mount.source()));
     }
 
-    private StackSpec restored(Release release) {
+    private StackSpec restored(Release release, StackReleases stored) {
         var services = new LinkedHashMap<String, ServiceSpec>();
         for (ServiceSpec spec : release.services()) {
             if ((!spec.job() || spec.schedule().isPresent())
@@ -199,6 +199,13 @@ public final class RollbackPlanner {
                                 .orElse(spec));
             }
         }
+        // After compose down, the backups return with the services.
+        stored.savedSpecs()
+                .filter(spec ->
+                        spec.schedule().isPresent()
+                                && BackupSpecs.findVolume(spec).isPresent()
+                                && live.service(spec.name()).isEmpty())
+                .forEach(spec -> services.put(spec.name(), spec));
         var networks = new TreeMap<String, NetworkSpec>();
         release.networks().forEach(network -> networks.put(network.name(), network));
         var dependencies = new HashMap<String, List<Dependency>>();

@@ -225,12 +225,7 @@ public final class StackRun {
                     : images.logins().dependsOnStored(manager(), live, spec)) {
                 return Optional.empty();
             }
-            running =
-                    manager().tasks().groups(Map.of("service", List.of(live.id()))).stream()
-                            .map(TaskGroup::key)
-                            .filter(TaskGroup.Key::running)
-                            .map(TaskGroup.Key::nodeId)
-                            .collect(Collectors.toSet());
+            running = runningNodes(manager(), live);
         }
         if (volumes && pull && fromRegistry && ImageName.pinned(spec.image())) {
             out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
@@ -242,6 +237,14 @@ public final class StackRun {
                         running,
                         pull,
                         volumes));
+    }
+
+    static Set<String> runningNodes(ClusterClient manager, ServiceSummary service) {
+        return manager.tasks().groups(Map.of("service", List.of(service.id()))).stream()
+                .map(TaskGroup::key)
+                .filter(TaskGroup.Key::running)
+                .map(TaskGroup.Key::nodeId)
+                .collect(Collectors.toSet());
     }
 
     /// A spec with the digest and the volumes that earlier steps have found for its image.

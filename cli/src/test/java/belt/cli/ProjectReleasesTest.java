@@ -1,0 +1,209 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.model.state.StackReleases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The releases, data and migrations of a Compose project, in a cluster in this process.
+@Tag("slow")
+class ProjectReleasesTest {
+    private static final String WEB = "web: {image: hello, environment: [V], secrets: [key]}";
+    private static final String MIGRATED =
+            """
+            migrate: {image: hello, environment: [V]}
+            web: {image: hello, environment: [V], depends_on: {migrate: {condition: service_completed_successfully}}}
+            """;
+
+    @TempDir private Path folder;
+    @AutoClose private ServedWorld world;
+    private BeltRun run;
+    private ClusterClient api;
+    private FakeTasks tasks;
+
+    @BeforeEach
+    void begin() {
+        world = ServedWorld.in(folder, 1);
+        run = world.run();
+        run.env.putAll(Map.of("BELT_TIMEOUT", "30s", "V", "1"));
+        api = world.served().nodes().api();
+        tasks = world.served().nodes().tasks();
+    }
+
+    private void write(String services) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "name: ${NAME:-shop}\nvolumes: {a: {}, b: {}}\nsecrets: {key: {environment: V}}\nservices:\n"
+                        + services.indent(2));
+    }
+
+    private void compose(int exit, String line) {
+        run.belt(exit, ("compose " + line).split(" "));
+    }
+
+    private void deploy(int version) {
+        run.env.put("V", Integer.toString(version));
+        compose(0, "up -d");
+    }
+
+    private void assertVersion(int version) {
+        assertThat(api.services().require("shop_web").spec().env()).contains("V=" + version);
+    }
+
+    private void mount(int exit, String service, String volumes) throws IOException {
+        write("%s: {image: hello, volumes: [%s]}".formatted(service, volumes));
+        compose(exit, "up -d -y --remove-orphans");
+    }
+
+    @Test
+    void aRollbackGoesBackOneSuccessfulDeploymentEvenAcrossDown() throws IOException {
+        tasks.exit(FakeTask.ofService("shop_tool"), 1);
+        write(WEB + "\ntool: {image: hello, environment: [V]}");
+        deploy(1);
+        deploy(2);
+        deploy(3);
+        compose(0, "down");
+        compose(0, "up -d web");
+        deploy(3);
+        compose(0, "rollback -y");
+        assertVersion(2);
+        compose(0, "down");
+        compose(0, "rollback -y");
+        assertVersion(1);
+        compose(10, "rollback -y");
+        assertThat(run.err).contains("belt compose up").doesNotContain("stack deploy");
+        compose(0, "down");
+        compose(0, "down -v");
+        assertThat(api.resources().list(StackReleases.KIND)).isEmpty();
+        assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
+    }
+
+    @Test
+    void aFailedDeploymentIsAReleaseOnlyAfterARetrySucceeds() throws IOException {
+        write(WEB);
+        deploy(1);
+        for (int expected : List.of(1, 2)) {
+            FakeTasks.Rule failing = tasks.exit(FakeTask.ofService("shop_job"), 1);
+            write(WEB + "\njob: {image: hello, deploy: {mode: replicated-job}}");
+            run.env.put("V", "2");
+            compose(1, "up -d");
+            failing.lift();
+            write(WEB);
+            if (expected == 2) {
+                deploy(2);
+            }
+            deploy(3);
+            compose(0, "rollback -y");
+            assertVersion(expected);
+        }
+    }
+
+    @Test
+    void otherDataNeedsConsent() throws IOException {
+        mount(0, "db", "'a:/data'");
+        mount(10, "db", "'b:/data'");
+        assertThat(run.err).contains("data-loss", "volume shop_b instead of volume shop_a");
+        compose(0, "up --plan");
+        assertThat(run.err).contains("data-loss", "volume shop_b instead of volume shop_a");
+        mount(10, "db", "");
+        mount(10, "db", "'a:/moved'");
+        mount(10, "db", "'a:/data', 'b:/data/uploads'");
+        mount(10, "store", "'b:/data'");
+        compose(0, "-p shop down");
+        mount(10, "store", "'b:/data'");
+        mount(10, "db", "'b:/data'");
+        compose(0, "up -d --accept-risk data-loss");
+        compose(10, "rollback -y");
+        assertThat(run.err).contains("volume shop_a instead of volume shop_b");
+    }
+
+    @Test
+    void theSameDataNeedsNoConsent() throws IOException {
+        mount(0, "db", "'a:/data'");
+        mount(0, "db", "'a:/data/:ro', '/etc/localtime:/data/zone:ro'");
+        mount(0, "store", "'a:/data'");
+        write(
+                "store: {image: hello, volumes: ['a:/data'], profiles: [old]}\ntest: {image: hello, volumes: ['b:/data']}");
+        compose(0, "up -d");
+        compose(0, "-p staging up -d");
+    }
+
+    @Test
+    void aRenamedProjectNeedsConsent() throws IOException {
+        mount(0, "db", "'a:/data'");
+        run.env.put("NAME", "store");
+        compose(10, "up -d");
+        assertThat(run.err).contains("volume store_a instead of volume shop_a");
+        compose(0, "-p shop down");
+        compose(10, "-p other up -d");
+    }
+
+    @Test
+    void simultaneousDeploymentsRunTheirMigrationsInTurn() throws Exception {
+        write(MIGRATED);
+        List<FutureTask<Integer>> commands = List.of(start("1"), start("2"));
+        Await.until("a migration runs", () -> migrations().stream().anyMatch(FakeTask::isRunning));
+        run.env.put("V", "3");
+        compose(6, "up -d --timeout 1s");
+        assertThat(run.err).contains("stack.migration-running");
+        assertThat(migrations()).hasSize(1);
+
+        migrations().getFirst().exit(0);
+        Await.until(
+                "the other migration runs",
+                () -> migrations().size() == 2 && migrations().getLast().isRunning());
+
+        migrations().getLast().exit(0);
+        for (FutureTask<Integer> command : commands) {
+            assertThat(command.get()).isZero();
+        }
+        assertThat(api.services().require("shop_web").spec().env())
+                .isEqualTo(migrations().getLast().spec().env());
+    }
+
+    private List<FakeTask> migrations() {
+        return tasks.all().stream().filter(FakeTask.ofService("shop_migrate")).toList();
+    }
+
+    private FutureTask<Integer> start(String version) {
+        var other = new BeltRun(folder);
+        other.env.putAll(run.env);
+        other.env.put("V", version);
+        var command = new FutureTask<>(() -> other.run("compose", "up", "-d"));
+        Thread.startVirtualThread(command);
+        return command;
+    }
+
+    @Test
+    void downSelectsWhatComposeSelects() throws IOException {
+        write("db: {image: hello, volumes: ['a:/data']}\nweb: {image: hello, depends_on: [db]}");
+        deploy(1);
+        compose(0, "run -d web");
+        String oneOff = run.out.strip();
+        Files.delete(folder.resolve("compose.yaml"));
+        compose(0, "-p shop down unknown");
+        assertThat(api.services().list()).hasSize(3);
+        compose(0, "-p shop down --timeout 1 db");
+        assertThat(api.services().list()).extracting(ServiceSummary::name).containsExactly(oneOff);
+        compose(0, "-p shop down --remove-orphans");
+        assertThat(api.services().list()).isEmpty();
+        compose(0, "-p shop down -v --plan");
+        assertThat(run.out).contains("volume shop_a");
+    }
+}
