@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -194,20 +195,16 @@ public final class ProjectFiles {
         return source;
     }
 
-    /// Whether an existing container can be given the spec's read-only files. Version 0.3.0 mounted them without a link, and a mount point
-    /// cannot change between file and directory.
+    /// Whether an existing container can be given the spec's files. Its mount points cannot change between file and directory.
     public boolean canUpdate(ContainerSpec spec, FileUser user) throws InterruptedException {
         for (Mount mount : spec.mounts()) {
             Optional<ProjectMount> files = find(spec, mount);
-            if (files.isPresent() && !mount.isNamedVolume()) {
+            if (files.isPresent()) {
                 try {
-                    Path content = unpack(files.get().image());
-                    Path link = link(files.get(), user);
-                    Set<String> mounted = engine.volumes().bindSources();
                     boolean usable =
-                            mounted.contains(link.toString())
-                                    ? Files.isDirectory(link) == Files.isDirectory(content)
-                                    : mounted.contains(content.toString());
+                            mount.isNamedVolume()
+                                    ? keepsType(mount, files.get(), user)
+                                    : canRelink(files.get(), user);
                     if (!usable) {
                         return false;
                     }
@@ -217,6 +214,28 @@ public final class ProjectFiles {
             }
         }
         return true;
+    }
+
+    /// A missing file was mounted as an empty directory, which is filled now to see whether the file has arrived.
+    private boolean keepsType(Mount mount, ProjectMount files, FileUser user)
+            throws IOException, InterruptedException {
+        var tree = new ConfinedTree(fill(mount, volume -> volume.seed(files, user)));
+        if (tree.hasContent(subpath(mount))) {
+            return true;
+        }
+        fill(mount, volume -> volume.provide(files, user));
+        return tree.find(subpath(mount)).filter(PosixFileAttributes::isDirectory).isPresent();
+    }
+
+    /// Version 0.3.0 mounted read-only files without a link.
+    private boolean canRelink(ProjectMount files, FileUser user)
+            throws IOException, InterruptedException {
+        Path content = unpack(files.image());
+        Path link = link(files, user);
+        Set<String> mounted = engine.volumes().bindSources();
+        return mounted.contains(link.toString())
+                ? Files.isDirectory(link) == Files.isDirectory(content)
+                : mounted.contains(content.toString());
     }
 
     /// The engine resolves a source at each start, so a link lets the same container start with a new version.

@@ -133,6 +133,24 @@ class ProjectFilesIT {
     }
 
     @Test
+    void aFileThatWasMissingNeedsANewContainer() throws Exception {
+        List<Mount> mounts = List.of(volume("late", "content", "/conf"));
+        run("without", "true", mounts, new ProjectMount("late", "", false));
+        var file = new ProjectMount("late", layers.add("=one"), false);
+
+        assertThat(
+                        restartedAgent()
+                                .canUpdate(
+                                        ContainerSpec.builder()
+                                                .mounts(mounts)
+                                                .projectMounts(List.of(file))
+                                                .build(),
+                                        new FileUser("web", 2, false)))
+                .isFalse();
+        assertThat(run("with", "cat /conf", mounts, file)).startsWith("one");
+    }
+
+    @Test
     void sharesNestedDataAndUpdatesASingleFile() throws Exception {
         var data = new ProjectMount("data", "", true);
         Mount file = volume("file", "content", "/app.conf");
