@@ -230,7 +230,7 @@ class ComposeCommandsTest {
         assertThat(run.err)
                 .contains(
                         "volume shop_bind-data-data together with shop_db",
-                        "as deployed from " + folder);
+                        "an earlier deployment from " + folder);
         compose(0, "down");
         assertThat(compose(0, "down -v --plan")).contains("orders");
         assertThat(run.err).contains("remains in shop_bind-data-data");
