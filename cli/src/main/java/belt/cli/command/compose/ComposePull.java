@@ -68,6 +68,9 @@ final class ComposePull implements Command {
                                 : named);
         ImagePulls pulls = new ApplicationsWiring(call.invocation()).imagePulls(stack);
         List<ServiceSpec> selected = pulls.select(stack, call.find(policy));
+        if (call.out().structured()) {
+            call.out().expectResults();
+        }
         return Execution.of(
                         call,
                         selected,
@@ -92,9 +95,7 @@ final class ComposePull implements Command {
             }
         }
         pulls.commit(downloaded);
-        if (call.out().structured()) {
-            call.out().expectResults();
-        }
+
         downloaded.forEach(spec ->
                 call.out().result(Result.of("image", spec.image(), "pulled"), spec.image()));
         call.out().next("belt compose up -d");
