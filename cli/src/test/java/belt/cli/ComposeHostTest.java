@@ -80,7 +80,7 @@ class ComposeHostTest {
                         api.services().require("shop_proxy").id(),
                         spec -> spec.withConstraints(List.of()));
         run.belt(0, "volume", "move", "--dry-run", "shop_rows", "node2");
-        assertThat(run.out).contains("shop_rows", "shop_pages");
+        assertThat(run.out).contains("shop_rows", "shop_pages", "shop_proxy");
     }
 
     @Test

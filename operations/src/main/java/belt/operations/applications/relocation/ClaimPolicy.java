@@ -3,6 +3,7 @@ package belt.operations.applications.relocation;
 import belt.client.ClusterClient;
 import belt.core.NaturalOrder;
 import belt.model.NodeVolumes;
+import belt.model.placement.Requirements;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,11 +44,23 @@ final class ClaimPolicy {
                 step.drains(node)
                         || group.services().stream()
                                 .allMatch(each -> node.findUnmet(each.spec()).isPresent());
+        List<Requirements> companions =
+                group.serviceNames().stream()
+                        .flatMap(name -> claims.findHostGroup(name).stream())
+                        .distinct()
+                        .flatMap(shared -> shared.services().stream())
+                        .map(Requirements::of)
+                        .toList();
         List<PlannedNode> candidates =
                 step.open().stream()
                         .filter(group.suitability())
                         .sorted(
-                                Comparator.comparing((PlannedNode each) -> each.present() != null)
+                                Comparator.comparingLong((PlannedNode each) ->
+                                                companions.stream()
+                                                        .filter(other ->
+                                                                !other.permits(each.candidate()))
+                                                        .count())
+                                        .thenComparing(each -> each.present() != null)
                                         .thenComparingInt(each -> claims.on(each).size())
                                         .thenComparing(PlannedNode::name, NaturalOrder.INSTANCE))
                         .toList();

@@ -29,19 +29,28 @@ import java.util.stream.Stream;
 public record VolumeMove(ClaimedVolume volume, String to) {
     public PlannedChange planned() {
         List<String> stopped = volume.runningServices();
+        List<String> companions =
+                volume.companions().stream().map(ServiceSummary::name).sorted().toList();
         return PlannedChange.update(
-                "volume",
-                volume.name(),
-                Phrase.of(
-                        "volume.move",
-                        "{0} → {1}{2}",
-                        volume.claim().hostname(),
-                        to,
+                        "volume",
+                        volume.name(),
                         Phrase.of(
-                                        "volume.move-stops",
-                                        "; {0} stopped while the last changes are copied",
-                                        stopped)
-                                .when(!stopped.isEmpty())));
+                                "volume.move",
+                                "{0} → {1}{2}",
+                                volume.claim().hostname(),
+                                to,
+                                Phrase.of(
+                                                "volume.move-stops",
+                                                "; {0} stopped while the last changes are copied",
+                                                stopped)
+                                        .when(!stopped.isEmpty())))
+                .with(
+                        companions.isEmpty()
+                                ? List.of()
+                                : List.of(
+                                        Phrase.note(
+                                                "services that share its host move too: "
+                                                        + Risks.named(companions))));
     }
 
     /// The volumes that go together with one: a task runs on one node, so all of its volumes have to be there.
