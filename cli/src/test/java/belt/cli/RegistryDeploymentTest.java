@@ -280,4 +280,19 @@ class RegistryDeploymentTest {
         belt(0, "compose up -d");
         assertThat(web().spec().image()).endsWith("1");
     }
+
+    @Test
+    void aPulledImageTakesThePlaceOfItsBuild() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "services: {web: {image: registry.test/web, build: {dockerfile_inline: FROM scratch}}}");
+        // This cluster cannot build, so it refuses every plan with a build.
+        belt(10, "compose up --dry-run");
+        belt(0, "compose up --dry-run --no-build");
+        belt(0, "compose pull");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image())
+                .isEqualTo("registry.test/web:latest@sha256:" + "1".repeat(64));
+        belt(10, "compose up --dry-run --build");
+    }
 }

@@ -13,6 +13,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectImages;
 import belt.operations.applications.compose.ServiceGraph;
+import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.stack.ImagePulls;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSpec;
@@ -29,7 +30,7 @@ final class ComposePull implements Command {
     private final Opt<Boolean> ignoreFailures =
             Opt.flag("--ignore-pull-failures").help("skip images that cannot be pulled");
     private final Opt<Boolean> ignoreBuildable =
-            Opt.flag("--ignore-buildable").help("skip images that are built (the default)");
+            Opt.flag("--ignore-buildable").help("skip images that can be built");
     private final Opt<PullPolicy> policy =
             Opt.<PullPolicy>of(
                             "--policy",
@@ -67,9 +68,20 @@ final class ComposePull implements Command {
                                 ? ServiceGraph.of(compose).withDependencies(named)
                                 : named);
         ImagePulls pulls = new ApplicationsWiring(call.invocation()).imagePulls(stack);
-        List<ServiceSpec> selected = pulls.select(stack, call.find(policy));
         if (call.out().structured()) {
             call.out().expectResults();
+        }
+        Set<String> buildable = ProjectImages.buildable(compose);
+        var selected = new ArrayList<ServiceSpec>();
+        for (ServiceSpec spec : pulls.select(stack, call.find(policy))) {
+            if (buildable.contains(spec.image())
+                    && (call.has(ignoreBuildable)
+                            || new BuiltImages(call.apis().recentManager())
+                                    .wasBuilt(spec.name()))) {
+                call.out().say("skipping " + spec.image() + ", which is built");
+            } else {
+                selected.add(spec);
+            }
         }
         return Execution.of(
                         call,
@@ -77,10 +89,11 @@ final class ComposePull implements Command {
                         spec -> PlannedChange.update("image", spec.image(), Phrase.note("pull")))
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
-                .run(() -> pull(call, pulls, selected));
+                .run(() -> pull(call, pulls, selected, buildable));
     }
 
-    private void pull(Call call, ImagePulls pulls, List<ServiceSpec> selected)
+    private void pull(
+            Call call, ImagePulls pulls, List<ServiceSpec> selected, Set<String> buildable)
             throws InterruptedException {
         var downloaded = new ArrayList<ServiceSpec>();
         for (ServiceSpec spec : selected) {
@@ -88,7 +101,7 @@ final class ComposePull implements Command {
             try {
                 downloaded.add(pulls.download(spec));
             } catch (BeltException.OperationFailed e) {
-                if (!call.has(ignoreFailures)) {
+                if (!call.has(ignoreFailures) && !buildable.contains(spec.image())) {
                     throw e;
                 }
                 call.out().warn(String.valueOf(e.getMessage()));

@@ -14,6 +14,7 @@ import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PublishedImages;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -36,7 +37,9 @@ final class DeployOptions {
 
     final Opt<Boolean> noDeps = Opt.flag("--no-deps").help("do not start dependencies");
     private final Opt<Boolean> build =
-            Opt.flag("--build").help("build images whose sources have changed (the default)");
+            Opt.flag("--build").help("build images even if they have been pulled");
+    final Opt<Boolean> noBuild =
+            Opt.flag("--no-build").help("pull images instead of building them, or fail");
     private final Opt<Pull> pull =
             Opt.of("--pull", "WHEN", text -> Globals.choice(Pull.values(), text))
                     .orElse(Pull.POLICY)
@@ -86,6 +89,12 @@ final class DeployOptions {
                             compose,
                             call.has(registryAuth));
             manager = connection.await();
+        }
+        if (call.has(build)) {
+            application = application.withSpec(PublishedImages.ignore(application.spec()));
+        } else if (call.has(noBuild)) {
+            application =
+                    application.withSpec(PublishedImages.avoidBuilds(manager, application.spec()));
         }
         StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// `build`, and the keys of a service that bear on it. Mistakes below `build` count only if the service is built.
@@ -209,6 +210,14 @@ final class BuildKeys {
                 && (build.has(MISTAKE)
                         || build.has("dockerfile_inline")
                         || Files.exists(dockerfile(context, build)));
+    }
+
+    /// The image that a service may pull instead of building it; empty if there is none.
+    static String publishedImage(JsonObject service, Dialect dialect) {
+        return dialect.has(Rule.BUILD_AND_PULL_POLICY)
+                        && !Set.of(KEY, "never").contains(service.text(POLICY))
+                ? service.text("image")
+                : "";
     }
 
     static Path dockerfile(Path context, JsonObject build) {

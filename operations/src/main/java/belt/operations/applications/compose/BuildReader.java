@@ -3,6 +3,7 @@ package belt.operations.applications.compose;
 import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.Dialect;
 import belt.model.image.BuildOptions;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.applications.image.BuildDefinition.Context;
@@ -43,6 +44,10 @@ final class BuildReader {
                 BuildKeys.ignore(keys, compose.dialect(), project.findings());
             } else {
                 BuildKeys.PENDING.forEach(keys::remove);
+                if (compose.dialect().has(Dialect.Rule.BUILD_AND_PULL_POLICY)
+                        && Set.of("build", "never").contains(service.text(BuildKeys.POLICY))) {
+                    keys.put(BuildKeys.POLICY, service.text(BuildKeys.POLICY));
+                }
                 keys.put(BuildKeys.KEY, build.members());
             }
             return JsonObject.of(keys);

@@ -161,6 +161,7 @@ public final class ProjectConverter {
                             + name
                             + " in the cluster; rename one of them");
         }
+        String published = BuildKeys.publishedImage(service, compose.dialect());
         BuildSource source = sources.find(key, service.text("image")).orElse(null);
         if (source != null) {
 
@@ -169,7 +170,7 @@ public final class ProjectConverter {
         var converter = new ServiceConverter(names, key, service);
         ServiceSpec spec = converter.convert();
         if (source != null) {
-            builds.put(name, ServiceBuild.of(spec, source));
+            builds.put(name, ServiceBuild.of(spec, source, published));
         }
 
         places.put(ObjectName.service(name), compose.place(key) + ": service " + key);

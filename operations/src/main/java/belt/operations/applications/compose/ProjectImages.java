@@ -16,21 +16,27 @@ import java.util.stream.Collectors;
 public final class ProjectImages {
     private ProjectImages() {}
 
+    /// The images that the project can build, with their tags.
+    public static Set<String> buildable(Compose compose) {
+        return compose.builds().keySet().stream()
+                .map(key -> {
+                    String image = compose.content().text("services", key, "image");
+                    return ImageName.tagged(image.isEmpty() ? compose.name() + "-" + key : image);
+                })
+                .collect(Collectors.toSet());
+    }
+
     /// @param selected the names of services in the cluster
-    /// @return those that are not built, with only their images and explicit pull policies
+    /// @return those that name an image, with only their images and explicit pull policies
     public static StackSpec of(Compose compose, Set<String> selected) {
         var services = new LinkedHashMap<String, ServiceSpec>();
         var pulls = new HashMap<String, PullPolicy>();
-        Set<String> built =
-                compose.builds().keySet().stream()
-                        .map(key ->
-                                ImageName.tagged(compose.content().text("services", key, "image")))
-                        .collect(Collectors.toSet());
+
         compose.section("services")
                 .forEach((key, service) -> {
                     String name = new Namespace(compose.name(), compose).service(key);
                     String image = ImageName.tagged(service.text("image"));
-                    if (selected.contains(name) && !built.contains(image)) {
+                    if (selected.contains(name) && !service.text("image").isEmpty()) {
                         services.put(
                                 name,
                                 ServiceSpec.ofImage(name, image)

@@ -123,6 +123,10 @@ public final class Application {
         return new Application(out, compose, spec.withPulls(pulls), logins, planner, restarts);
     }
 
+    public Application withSpec(StackSpec other) {
+        return new Application(out, compose, other, logins, planner, restarts);
+    }
+
     public Application withRestarts(Restarts when) {
         return new Application(out, compose, spec, logins, planner, when);
     }

@@ -70,7 +70,7 @@ public final class BuildSource {
     }
 
     /// Images have stricter names than services.
-    private static String repository(String service) {
+    static String repository(String service) {
         String name =
                 service.toLowerCase(Locale.ROOT)
                         .replaceAll("[._-]{2,}", "-")

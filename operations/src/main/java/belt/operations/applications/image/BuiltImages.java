@@ -61,6 +61,13 @@ public final class BuiltImages {
         return Optional.ofNullable(byName.get(nameOf(source).name()));
     }
 
+    /// Whether the cluster has an image that was built for this service, from any sources.
+    public boolean wasBuilt(String service) {
+        String repository = BuildSource.repository(service);
+        return byName.values().stream()
+                .anyMatch(built -> built.image().repository().equals(repository));
+    }
+
     /// The preferred one first.
     List<String> architectures(ServiceBuild build) {
         Optional<ServiceSummary> live =

@@ -9,9 +9,14 @@ import java.util.stream.Collectors;
 ///
 /// @param constraints the service's, which determine the image's architecture
 /// @param volumes the names of the volumes that it mounts
+/// @param published the registry image that can take the place of the build; empty if there is none
 public record ServiceBuild(
-        String service, BuildSource source, List<String> constraints, List<String> volumes) {
-    public static ServiceBuild of(ServiceSpec spec, BuildSource source) {
+        String service,
+        BuildSource source,
+        List<String> constraints,
+        List<String> volumes,
+        String published) {
+    public static ServiceBuild of(ServiceSpec spec, BuildSource source, String published) {
         return new ServiceBuild(
                 spec.name(),
                 source,
@@ -19,7 +24,12 @@ public record ServiceBuild(
                 spec.container().mounts().stream()
                         .filter(mount -> mount.type().equals("volume"))
                         .map(Mount::source)
-                        .toList());
+                        .toList(),
+                published);
+    }
+
+    public ServiceBuild withoutPublished() {
+        return new ServiceBuild(service, source, constraints, volumes, "");
     }
 
     /// The image's name, without a digest.

@@ -56,7 +56,9 @@ public final class StackPlanner {
     /// @throws BeltException if the cluster would refuse a step
     public StackPlan plan(ClusterClient manager, StackSpec read, LiveStack all, Options options)
             throws InterruptedException {
-        StackSpec stack = HomeBinds.keepDeployed(manager, read, all, out);
+        StackSpec stack =
+                HomeBinds.keepDeployed(
+                        manager, PublishedImages.preferPulled(manager, read), all, out);
         StackBinds binds =
                 StackBinds.of(
                         PortExposure.resolve(stack, all, out),

@@ -52,6 +52,20 @@ public record StackSource(
         return pulls.getOrDefault(service, PullPolicy.Fixed.MISSING);
     }
 
+    StackSource withBuilds(Map<String, ServiceBuild> other) {
+        return new StackSource(
+                places,
+                dependencies,
+                other,
+                pulls,
+                binds,
+                rootPaths,
+                external,
+                unclaimed,
+                notices,
+                ownership);
+    }
+
     StackSource withPulls(Map<String, PullPolicy> other) {
         return new StackSource(
                 places,

@@ -8,6 +8,7 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;
+import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.file.FileProblem;
 import java.util.Collection;
@@ -131,8 +132,9 @@ public record StackSpec(
 
     /// The images as written in the files.
     public Set<String> images() {
-        return services.values().stream()
-                .map(StackSpec::writtenImage)
+        return Stream.concat(
+                        services.values().stream().map(StackSpec::writtenImage),
+                        source.builds().values().stream().map(ServiceBuild::published))
                 .filter(image -> !image.isEmpty())
                 .collect(Collectors.toSet());
     }
