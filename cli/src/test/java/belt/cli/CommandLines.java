@@ -259,6 +259,7 @@ final class CommandLines {
                     port-forward web 80
                     compose exec web sh
                     compose run web sh
+                    compose kill -p old
                     compose build
                     compose cp web:/etc/hosts hosts
                     scp play.yaml node1:play.yaml

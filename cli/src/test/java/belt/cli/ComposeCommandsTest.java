@@ -368,7 +368,7 @@ class ComposeCommandsTest {
         assertThat(compose(4, "exec -T -u me -w /tmp -e A=b db ls -f"))
                 .matches("exec -i -e A=b -u me -w /tmp \\w{64} ls -f\n");
         compose(5, "exec --index 2 db ls");
-        compose(2, "run -v /a:/b db");
+        compose(2, "run -v /a:b db");
         compose(0, "down --remove-orphans");
         assertThat(services()).isEmpty();
     }
@@ -469,7 +469,5 @@ class ComposeCommandsTest {
         compose(5, "up -d --scale wbe=2");
         compose(0, "run -d web");
         assertThat(run.err).contains("files written to /out stay on the node");
-        compose(2, "cp web:/out .");
-        assertThat(run.err).contains("belt compose exec").doesNotContain("compose up");
     }
 }

@@ -2,6 +2,8 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import java.io.IOException;
@@ -94,6 +96,27 @@ class ComposeScriptsTest {
             compose(run, 1, "run -d --name tool web");
             compose(run, 2, "run -v data:relative web");
             assertThat(compose(run, 0, "up -d")).isEqualTo("nothing to do\n");
+        }
+    }
+
+    @Test
+    void upEndsWithTheExitCodeOfAService() throws IOException {
+        try (ServedWorld world = ServedWorld.in(folder, 1)) {
+            BeltRun run = world.run();
+            run.env.put("BELT_TIMEOUT", "30s");
+            FakeTasks tasks = world.served().nodes().tasks();
+            write("db: {image: 'hello:1'}\ntests: {image: hello, depends_on: [db]}");
+            tasks.exit(FakeTask.ofService("shop_tests"), 3);
+            compose(run, 2, "up -d --exit-code-from tests");
+            compose(run, 3, "up --no-color -t 1 --exit-code-from tests");
+            assertThat(tasks.running()).isEmpty();
+
+            write("db: {image: 'hello:2'}\nweb: {image: hello, depends_on: [db]}");
+            compose(run, 0, "up --wait --wait-timeout 30 --no-recreate");
+            assertThat(compose(run, 0, "ps --format {{.Image}}").lines())
+                    .containsExactly("hello:1", "hello:latest");
+            compose(run, 0, "kill");
+            assertThat(tasks.running()).isEmpty();
         }
     }
 }

@@ -33,7 +33,11 @@ class RoleTableTest {
                     "shell",
                     "dashboard",
                     "port-forward",
+                    "compose build",
+                    "compose cp",
+                    "compose kill",
                     "compose run",
+                    "compose top",
                     "account add");
 
     /// These replace the lines of {@link CommandLines} that do not fit this cluster, or do not wait for their tasks.

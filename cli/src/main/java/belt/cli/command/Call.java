@@ -26,6 +26,7 @@ import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,18 @@ public record Call(
         return new Call(
                 spec,
                 new Values(values.options(), others, values.env()),
+                io,
+                tree,
+                out,
+                interrupts,
+                connections);
+    }
+
+    /// The same call with another `--timeout`.
+    public Call withTimeout(Duration timeout) {
+        return new Call(
+                spec,
+                values.with(Globals.TIMEOUT, timeout.toSeconds() + "s"),
                 io,
                 tree,
                 out,

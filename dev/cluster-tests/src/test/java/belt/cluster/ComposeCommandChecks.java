@@ -30,6 +30,7 @@ final class ComposeCommandChecks {
         Assertions.assertAll(
                 () -> behavesAsCompose("exec -T -u app -w /site -e EXTRA=1"),
                 () -> behavesAsCompose("run --rm -T --no-deps -u app -w /site -e EXTRA=1"),
+                this::supportsTheCommandsOfScripts,
                 this::portZeroIsAssigned,
                 this::portForwardReachesAnUnpublishedPort,
                 this::logsFollowAnUpdate,
@@ -51,6 +52,12 @@ final class ComposeCommandChecks {
             assertThat(result.err()).contains("problem");
             assertThat(result.code()).isEqualTo(7);
         }
+    }
+
+    private void supportsTheCommandsOfScripts() {
+        belt.ok(
+                "mkdir ../scripts && cd ../scripts && export -f compose && SIDE=belt BASE=127.0.0.1:5000/python bash '%s/script-commands.sh'"
+                        .formatted(ComposeProject.RESOURCES));
     }
 
     private void portZeroIsAssigned() throws InterruptedException {

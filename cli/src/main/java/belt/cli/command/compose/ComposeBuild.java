@@ -59,7 +59,7 @@ final class ComposeBuild implements Command {
         compose.notices().forEach(call.out()::warn);
         Application application =
                 Application.read(
-                        call.io().environment(), call.out(), compose.name(), compose, false);
+                        project.environment(call), call.out(), compose.name(), compose, false);
         List<ServiceBuild> builds = select(call, application.spec());
         if (builds.isEmpty()) {
             call.out().expectResults();

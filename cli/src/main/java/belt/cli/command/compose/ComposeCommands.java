@@ -25,6 +25,7 @@ public final class ComposeCommands implements Catalog {
                 "compose config",
                 "compose build",
                 "compose cp",
+                "compose kill",
                 "compose top",
                 "compose version");
     }
@@ -49,6 +50,7 @@ public final class ComposeCommands implements Catalog {
             case "compose cp" -> new ComposeCp();
             case "compose top" -> new ComposeTop();
             case "compose version" -> new ComposeVersion();
+            case "compose kill" -> new ComposeKill();
             default -> null;
         };
     }

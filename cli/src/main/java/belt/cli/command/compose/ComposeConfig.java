@@ -8,6 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.StackConfig;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ProjectImages;
 import java.util.List;
 
 /// `belt compose config`.
@@ -21,6 +22,7 @@ final class ComposeConfig implements Command {
             Opt.flag("--services").help("print only the names of services");
     private final Opt<Boolean> volumes =
             Opt.flag("--volumes").help("print only the names of volumes");
+    private final Opt<Boolean> images = Opt.flag("--images").help("print only the names of images");
     private final Opt<Format> format =
             Opt.of("--format", "FORMAT", text -> Globals.choice(Format.values(), text))
                     .orElse(Format.YAML)
@@ -35,7 +37,7 @@ final class ComposeConfig implements Command {
                                 "compose config",
                                 "Print a Compose project, merged and with variables resolved")
                         .target(Spec.Target.NONE)
-                        .options(services, volumes, format)
+                        .options(services, volumes, images, format)
                         .example("belt compose config", "print the project in the long syntax")
                         .example("belt compose config -q", "only validate the files")
                         .note(
@@ -50,6 +52,8 @@ final class ComposeConfig implements Command {
         compose.notices().forEach(call.out()::warn);
         if (call.has(services) || call.has(volumes)) {
             compose.keys(call.has(services) ? "services" : "volumes").forEach(call.out()::line);
+        } else if (call.has(images)) {
+            compose.services().forEach(key -> call.out().line(ProjectImages.name(compose, key)));
         } else if (!call.has(Globals.QUIET)) {
             StackConfig.print(call, compose, Globals.word(call.get(format)));
         }

@@ -176,7 +176,7 @@ final class ComposeRun implements Command {
                     .warn(
                             "files written to "
                                     + Risks.named(targets)
-                                    + " stay on the node and are not copied to this computer. To fetch them: belt compose cp "
+                                    + " stay on the node and are not copied to this computer. To fetch them while a container exists: belt compose cp --all "
                                     + call.argument(0)
                                     + ":PATH .");
         }

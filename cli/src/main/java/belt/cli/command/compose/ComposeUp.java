@@ -6,16 +6,14 @@ import belt.cli.command.Exit;
 import belt.cli.command.KeyExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.service.LogPrinter;
 import belt.cli.command.stack.DeployRun;
 import belt.cli.problem.CliProblem;
-import belt.client.ClusterClient;
-import belt.client.LogClient;
 import belt.core.BeltException;
 import belt.operations.applications.deploy.DeploymentWait;
-import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +31,14 @@ final class ComposeUp implements Command {
     private final Opt<List<String>> scale =
             Opt.list("--scale", "SERVICE=N")
                     .help("set the number of replicas, overriding the Compose files");
+    private final Opt<Integer> waitTimeout =
+            Opt.number("--wait-timeout", "SECONDS")
+                    .orElse(0)
+                    .help("maximum time to wait for the containers");
+    private final Opt<Boolean> noRecreate =
+            Opt.flag("--no-recreate")
+                    .help("start existing services without applying changes to them");
+    private final Foreground foreground = new Foreground();
     private final DeployOptions deploy = new DeployOptions();
     private final ProjectOptions project = new ProjectOptions();
 
@@ -45,21 +51,37 @@ final class ComposeUp implements Command {
                                 "Create or update the services of a Compose project")
                         .arguments("[SERVICE…]")
                         .executingItsPlan()
-                        .options(detach, wait, recreate, scale)
+                        .options(
+                                detach,
+                                wait,
+                                waitTimeout,
+                                recreate,
+                                noRecreate,
+                                scale,
+                                deploy.noBuild)
                         .example("belt compose up -d", "deploy the project in this directory")
                         .example("belt compose up -d --no-deps web", "deploy one service")
                         .example("belt compose up --plan", "preview the changes")
                         .note(
                                 "Without -d or --wait, this command follows the logs. Pressing Ctrl-C leaves the services"
                                         + " running. See belt help compose.");
-        return project.addTo(deploy.addTo(spec));
+        return project.addTo(foreground.addTo(deploy.addTo(spec)));
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
         KeyExposureGuard.offerFix(call);
-        return DeployRun.replanning(call, () -> deploy(call));
+        if (call.has(noRecreate) && (call.has(recreate) || call.given(scale))) {
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "--no-recreate cannot be combined with --force-recreate or --scale");
+        }
+        Call limited =
+                call.get(waitTimeout) > 0
+                        ? call.withTimeout(Duration.ofSeconds(call.get(waitTimeout)))
+                        : call;
+        return DeployRun.replanning(call, () -> deploy(limited));
     }
 
     private int deploy(Call call) throws InterruptedException {
@@ -76,18 +98,30 @@ final class ComposeUp implements Command {
                         ? spec.services().keySet()
                         : ProjectOptions.scoped(spec, call.arguments());
         Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
-        StackPlan plan = planned.project().select(services);
+        boolean detached = call.has(detach) || call.has(wait) || call.out().structured();
+        foreground.check(call, detached, spec, services);
+        StackPlan plan =
+                call.has(noRecreate)
+                        ? planned.project().selectWithoutChanges(services)
+                        : planned.project().select(services);
+        if (call.has(deploy.noBuild) && !plan.builds().isEmpty()) {
+            throw new BeltException.OperationFailed(
+                            ImageProblem.UNKNOWN,
+                            "--no-build: the image of "
+                                    + plan.builds().getFirst().service()
+                                    + " has not been built from its current sources")
+                    .withRemedy("belt compose build");
+        }
         Instant start = call.io().clock().instant();
         DeployRun deployment = DeployRun.of(call, planned.application(), plan);
         return deployment.run(() -> {
             deployment.finish(
                     services,
                     call.has(wait) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
-            if (call.has(detach) || call.has(wait) || call.out().structured()) {
-                call.out().next("belt compose ps");
-            } else {
-                follow(call, project.deployed(call), named, start);
+            if (!detached) {
+                return foreground.run(call, project, named, start);
             }
+            call.out().next("belt compose ps");
             return Exit.DONE;
         });
     }
@@ -111,27 +145,5 @@ final class ComposeUp implements Command {
             replicas.put(parts[0], Long.parseLong(parts[1]));
         }
         return replicas;
-    }
-
-    /// Prints logs until all containers have exited.
-    private static void follow(
-            Call call, DeployedProject deployed, Set<String> services, Instant since)
-            throws InterruptedException {
-        call.out()
-                .say(
-                        "following the logs; Ctrl-C leaves the services running, and belt compose down stops them");
-        ClusterClient manager = call.apis().manager().client();
-        new LogPrinter(
-                        manager,
-                        new LogClient.Query(-1, !deployed.haveEnded(services), since, false),
-                        true,
-                        call.io().out(),
-                        call.io().err())
-                .printServices(
-                        () ->
-                                deployed.services(manager, List.of()).stream()
-                                        .filter(each -> services.contains(each.name()))
-                                        .toList(),
-                        () -> deployed.haveEnded(services));
     }
 }

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Checks the commands that installation and backup scripts use. Docker Compose and belt must both pass.
-# Source it in an empty directory. It needs a function `compose`, and BASE, an image with a shell.
+# Checks the commands that installation and backup scripts use.
+# Run it in an empty directory. It needs a function `compose`, and BASE, an image with a shell.
+# shellcheck disable=SC2016 # expect evaluates its argument
 failures=0
 
 # expect OUTPUT COMMAND
@@ -57,7 +58,7 @@ expect 'one finished' 'compose run --rm -T -v ./shared:/backup -v ./tree:/tree:r
     sh -c "cat /tree/link /input >/backup/dump"; cat shared/dump'
 expect 'named 1' 'compose run -T --name named -p 8029:80 app echo named; compose run -T --name named app true; echo $?'
 
-expect default 'compose build --no-cache >&2 && compose up -d app >&2 && compose exec -T app sh -c "touch /marker; cat /word"'
+expect default 'compose build --no-cache >&2 && compose up -d app >&2 && compose exec -T app cat /word'
 expect 3 'sed -i "s,>/result,; exit 3," compose.yaml; compose up --exit-code-from once >&2; echo $?'
 compose down --remove-orphans
 ((failures == 0))

@@ -97,12 +97,13 @@ final class BindContents {
         }
         if (isMissing(root)) {
             missing.add(root);
-            notices.accept(path + " does not exist, so an empty directory is mounted");
         }
         sources.add(
                 new BindPlan.Source(
                         path,
-                        "files, shipped read-only to the nodes",
+                        isMissing(root)
+                                ? "does not exist, so an empty directory is mounted"
+                                : "files, shipped read-only to the nodes",
                         upload(image, mount.image())));
         return mount;
     }

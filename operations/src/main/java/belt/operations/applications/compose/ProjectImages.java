@@ -19,11 +19,14 @@ public final class ProjectImages {
     /// The images that the project can build, with their tags.
     public static Set<String> buildable(Compose compose) {
         return compose.builds().keySet().stream()
-                .map(key -> {
-                    String image = compose.content().text("services", key, "image");
-                    return ImageName.tagged(image.isEmpty() ? compose.name() + "-" + key : image);
-                })
+                .map(key -> ImageName.tagged(name(compose, key)))
                 .collect(Collectors.toSet());
+    }
+
+    /// A service's image as written, or the name that Compose gives to its build.
+    public static String name(Compose compose, String key) {
+        String image = compose.content().text("services", key, "image");
+        return image.isEmpty() ? compose.name() + "-" + key : image;
     }
 
     /// @param selected the names of services in the cluster

@@ -14,16 +14,19 @@ import belt.operations.applications.stack.ClaimStep;
 import belt.operations.applications.stack.FileStep;
 import belt.operations.applications.stack.ImageStep;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.ReleaseStep;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,6 +158,40 @@ public record ProjectPlan(
         return services.equals(spec.services().keySet())
                 ? whole
                 : new StackPlan(spec.name(), steps(services, services));
+    }
+
+    /// Like {@link #select}, but services that exist keep their definitions and are only started.
+    public StackPlan selectWithoutChanges(Set<String> services) {
+        Map<String, ServiceSummary> existing =
+                live.services().stream()
+                        .collect(Collectors.toMap(ServiceSummary::name, each -> each));
+        var missing = new HashSet<>(services);
+        missing.removeAll(existing.keySet());
+        var steps = new ArrayList<StackStep>();
+        for (StackStep step : steps(services, missing)) {
+            ServiceSummary service =
+                    existing.get(step.deployed().map(ServiceSpec::name).orElse(""));
+            if (service == null) {
+                if (!(step instanceof ServiceStep.RemoveService removal
+                        && services.contains(removal.name()))) {
+                    steps.add(step);
+                }
+            } else if (service.spec().stopped()
+                    || step.deployed()
+                            .orElseThrow()
+                            .runState()
+                            .isRestartOf(service.spec().runState())) {
+                ServiceSpec started = service.spec().restarted();
+                steps.add(
+                        new ServiceStep.UpdateService(
+                                service.id(),
+                                started,
+                                List.of(Phrase.note("start again")),
+                                started,
+                                Ownership.WHOLE));
+            }
+        }
+        return new StackPlan(spec.name(), steps);
     }
 
     /// The steps that start a one-off container, and the dependencies of its service. The service itself stays as it is.

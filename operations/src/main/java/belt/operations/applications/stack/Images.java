@@ -14,8 +14,10 @@ import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +150,7 @@ public final class Images {
         var failures = new TreeMap<String, BeltException>();
         Map<String, PinnedImage> known = request(manager, requested, failures);
         unknown.removeAll(known.keySet());
+        var unavailable = new LinkedHashMap<String, List<String>>();
         failures.forEach((image, problem) -> {
             String reason = String.valueOf(problem.getMessage());
             if (unknown.contains(image) && ClusterImage.find(image).isPresent()) {
@@ -169,9 +172,11 @@ public final class Images {
                 out.detail(
                         image + ": " + reason); // usual for an image that was loaded on the nodes
             } else {
-                out.warnOnce("cannot look up " + image + ": " + reason);
+                unavailable.computeIfAbsent(reason, _ -> new ArrayList<>()).add(image);
             }
         });
+        unavailable.forEach((reason, names) ->
+                out.warnOnce("cannot look up " + String.join(", ", names) + ": " + reason));
         if (!unknown.isEmpty()) {
             out.say(
                     "cannot resolve the digest of "
