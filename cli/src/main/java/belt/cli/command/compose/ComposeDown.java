@@ -10,6 +10,7 @@ import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.LocalVolume;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
@@ -164,12 +165,23 @@ final class ComposeDown implements Command {
 
     /// With Compose, a project is reset by `down -v` and deleting its data directories.
     private static void warnAboutBinds(Call call, String name, ClusterClient manager) {
+        // A renamed project's volumes have its former name.
+        List<String> inherited =
+                manager.volumes().reported().values().stream()
+                        .flatMap(report -> report.volumes().stream())
+                        .filter(volume ->
+                                volume.bind() != null
+                                        && volume.bind().users().stream()
+                                                .anyMatch(user -> user.project().equals(name)))
+                        .map(LocalVolume::name)
+                        .toList();
         List<String> kept =
                 manager.volumes().claims().stream()
                         .map(claim -> claim.volume())
                         .filter(volume ->
-                                volume.startsWith(name + ProjectMount.VOLUME_INFIX)
-                                        && !ProjectMount.isNodePath(volume))
+                                inherited.contains(volume)
+                                        || (volume.startsWith(name + ProjectMount.VOLUME_INFIX)
+                                                && !ProjectMount.isNodePath(volume)))
                         .toList();
         if (!kept.isEmpty()) {
             call.out()

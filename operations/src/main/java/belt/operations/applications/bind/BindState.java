@@ -162,7 +162,7 @@ public record BindState(
 
     /// What one service has mounted from a source.
     Optional<ProjectMount> findDeployed(String service, String source) {
-        return Stream.ofNullable(services.get(service))
+        return Optional.ofNullable(services.get(service)).stream()
                 .flatMap(spec -> spec.container().projectMounts().stream())
                 .filter(each -> each.source().equals(source))
                 .findFirst();

@@ -203,7 +203,7 @@ final class DataChanges {
         List<ServiceSummary> services = manager.services().list();
         for (TypedResource<StackReleases> other :
                 manager.resources().list(StackReleases.KIND).stream()
-                        .sorted(Comparator.comparing(each -> -each.meta().version()))
+                        .sorted(Comparator.comparingLong(each -> -each.meta().version()))
                         .toList()) {
             List<ServiceSpec> live =
                     services.stream()
