@@ -203,7 +203,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     private static boolean isLongRunning(ServiceSpec spec) {
-        return !spec.job() && spec.task().restart().condition() == RestartCondition.ANY;
+        return !spec.job() && spec.task().restart().conditionOrDefault() == RestartCondition.ANY;
     }
 
     String serviceOf(ComposeContainer container) {
