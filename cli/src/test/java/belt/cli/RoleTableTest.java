@@ -36,6 +36,7 @@ class RoleTableTest {
                     "compose build",
                     "compose cp",
                     "compose kill",
+                    "compose pull",
                     "compose run",
                     "compose top",
                     "account add");
