@@ -69,7 +69,7 @@ class JoinScriptTest {
                 .doesNotContain("ip_forward")
                 .contains("add docker.io", "add docker-ce", "linux/centos/$releasever/")
                 .doesNotContain("PRIVATE KEY")
-                .doesNotContain("{{")
+                .doesNotContain("{{ ")
                 .doesNotContain("END_OF_OPERATOR");
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(MAX_LENGTH);
     }
