@@ -13,6 +13,7 @@ import belt.model.ServiceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +151,26 @@ class ComposeCommandsTest {
         compose(0, "up -d --force-recreate");
         assertThat(containers().lines()).doesNotContainAnyElementsOf(original.lines().toList());
         assertThat(compose(0, "logs -n 1 --no-log-prefix db")).isEqualTo("world\n");
+    }
+
+    @Test
+    void startingAnExitedReplicaLeavesTheOthersRunning() throws IOException {
+        write("web: {image: hello, deploy: {replicas: 2}}");
+        assertThat(compose(0, "logs web") + compose(0, "ps -q web")).isEmpty();
+        compose(0, "up -d");
+        String original = containers();
+        Iterator<FakeTask> replicas = tasks("web").iterator();
+        for (String line : List.of("start", "up -d")) {
+            int runs = tasks("web").size();
+            replicas.next().exit(3);
+            Await.until(
+                    "a replica has exited",
+                    () -> compose(0, "ps -a"),
+                    table -> table.contains("exited (3)"));
+            compose(0, line);
+            assertThat(tasks("web")).hasSize(runs + 1).filteredOn(FakeTask::isRunning).hasSize(2);
+        }
+        assertThat(containers()).isEqualTo(original);
     }
 
     @Test

@@ -151,7 +151,7 @@ public final class ServiceClient {
         if (after.stopped()) {
             requireFeatures(after.name(), List.of(RunState.FEATURE));
         }
-        return after.runState().isRestartOf(before.runState())
+        return after.runState().isStartOf(before.runState())
                         && !leaderFeatures().contains(RunState.FEATURE)
                 ? after.forceUpdated()
                 : after;

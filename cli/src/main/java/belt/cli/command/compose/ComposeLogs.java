@@ -33,15 +33,13 @@ final class ComposeLogs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        DeployedProject deployed = project.deployed(call);
+        project.name(call); // fails without a project, before connecting
         ClusterClient manager = call.apis().manager().client();
         LogPrinter printer = options.printer(call, manager);
         if (options.query(call).tail() > 0) {
-            printer.hideTasks(
-                    DeployedProject.replaced(
-                            manager, deployed.services(manager, call.arguments())));
+            printer.hideTasks(DeployedProject.replaced(manager, project.services(call, manager)));
         }
-        printer.printServices(() -> deployed.services(manager, call.arguments()));
+        printer.printServices(() -> project.services(call, manager));
         return Exit.DONE;
     }
 }

@@ -82,7 +82,7 @@ final class ComposePs implements Command {
         var pages = new Pages<>(call.out(), view(), call.find(format));
         var rows = new ArrayList<Row>();
         var names = new LinkedHashSet<String>();
-        for (ServiceSummary service : deployed.services(manager, call.arguments())) {
+        for (ServiceSummary service : project.services(call, manager)) {
             Iterator<TaskSummary> tasks =
                     DeployedProject.tasks(manager, service)
                             .filter(task ->

@@ -89,7 +89,7 @@ final class ComposeRestart implements Command {
                         RelocationGuard::confirmUpdate)
                 .run(() -> {
                     deployed.lifecycle()
-                            .start(
+                            .restart(
                                     services,
                                     selected.graph().withoutConditions(),
                                     call.find(timeout).orElse(null),

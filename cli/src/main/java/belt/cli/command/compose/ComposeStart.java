@@ -65,11 +65,7 @@ final class ComposeStart implements Command {
                         call.out().nothingToDo();
                     }
                     deployed.lifecycle()
-                            .start(
-                                    services,
-                                    selected.graph(),
-                                    null,
-                                    selected.report(call, "started"));
+                            .start(services, selected.graph(), selected.report(call, "started"));
                     deployed.warnOfDifferences(
                             services.stream().map(ServiceSummary::name).toList());
                     if (call.has(wait)) {

@@ -4,6 +4,9 @@ import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -95,6 +98,22 @@ final class ProjectOptions {
     DeployedProject deployed(Call call) {
         String project = name(call);
         return new ApplicationsWiring(call.invocation()).project(project);
+    }
+
+    /// The deployed services that the command line selects. One that the files define need not be deployed.
+    List<ServiceSummary> services(Call call, ClusterClient manager) {
+        DeployedProject deployed = deployed(call);
+        try {
+            return deployed.services(manager, call.arguments());
+        } catch (BeltException.NotFound e) {
+            if (isNameOnly(call)) {
+                throw e;
+            }
+            read(call, call.arguments()); // rejects unknown names
+            return deployed.services(manager, List.of()).stream()
+                    .filter(each -> call.arguments().contains(deployed.key(each)))
+                    .toList();
+        }
     }
 
     /// The names of services in the cluster.

@@ -37,6 +37,13 @@ public enum DirtyCheck {
                 : STALE;
     }
 
+    /// Whether the task had ended when the operator asked to start its service.
+    static boolean awaitsStart(Service service, ServiceSpec made, Task task) {
+        return task.state().terminal()
+                && task.meta().version() < service.specVersion()
+                && service.spec().runState().isStartOf(made.runState());
+    }
+
     /// Whether the task is up to date, for the task filter `_up-to-date`.
     public static boolean upToDate(View view, Service service, Task task) {
         if (task.specVersion() == service.specVersion()) {
@@ -44,6 +51,7 @@ public enum DirtyCheck {
         }
         Node node = task.nodeId() == null ? null : view.node(task.nodeId()).orElse(null);
         return view.spec(service.id(), task.specVersion())
+                .filter(made -> !awaitsStart(service, made, task))
                 .map(made -> of(made, service.spec()).fits(service.spec(), node))
                 .orElse(false);
     }

@@ -131,6 +131,10 @@ public final class OrchestratorState {
         if (task.specVersion() == service.specVersion()) {
             return true;
         }
+        if (task.state().terminal()
+                && DirtyCheck.awaitsStart(service, specOf(service, task), task)) {
+            return false;
+        }
         DirtyCheck dirtyCheck =
                 specs(service)
                         .dirtyCheck

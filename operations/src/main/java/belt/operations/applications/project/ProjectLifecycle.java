@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -102,13 +103,29 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
                 .toList();
     }
 
-    /// Starts or restarts each service once its dependencies meet their conditions, and waits until its containers have started.
-    ///
-    /// @param timeout for running containers; null for each service's grace period
+    /// Starts each service once its dependencies meet their conditions, and waits until its containers have started.
     public void start(
+            List<ServiceSummary> services, ServiceGraph graph, Consumer<ServiceSummary> done)
+            throws InterruptedException {
+        change(services, graph, spec -> spec.withRunState(spec.runState().start()), done);
+    }
+
+    /// Like {@link #start}, but also restarts running containers.
+    ///
+    /// @param timeout null for each service's grace period
+    public void restart(
             List<ServiceSummary> services,
             ServiceGraph graph,
             @Nullable Duration timeout,
+            Consumer<ServiceSummary> done)
+            throws InterruptedException {
+        change(services, graph, spec -> restarted(spec, timeout), done);
+    }
+
+    private void change(
+            List<ServiceSummary> services,
+            ServiceGraph graph,
+            UnaryOperator<ServiceSpec> change,
             Consumer<ServiceSummary> done)
             throws InterruptedException {
         for (List<ServiceSummary> group : groups(services, graph)) {
@@ -116,9 +133,7 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
                 for (Dependency each : graph.dependenciesOf(service.name())) {
                     await(each);
                 }
-                apis.recentManager()
-                        .services()
-                        .change(service.id(), spec -> restarted(spec, timeout));
+                apis.recentManager().services().change(service.id(), change);
             }
             List<String> names = group.stream().map(ServiceSummary::name).toList();
             convergence.awaitUp(names, names);

@@ -67,7 +67,7 @@ public record ProjectPlan(
                     && service.schedule().isEmpty()) {
                 counters.put(service.name(), service.spec().task().forceUpdate() + 1);
             } else if (exited.contains(service.name())) {
-                started.put(service.name(), service.spec().runState().restart(null));
+                started.put(service.name(), service.spec().runState().start());
             }
         }
         StackPlanner.Options planning = options.planning();

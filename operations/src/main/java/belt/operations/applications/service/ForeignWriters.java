@@ -97,7 +97,7 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
                 .filter(live ->
                         live.spec().task().equals(wanted.spec().task())
                                 && !live.spec().stopped()
-                                && !wanted.spec().runState().isRestartOf(live.spec().runState())
+                                && !wanted.spec().runState().isStartOf(live.spec().runState())
                                 && new ServiceVolumes(live.spec()).maxTasks() >= wanted.maxTasks())
                 .isEmpty();
     }

@@ -27,9 +27,13 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
         @Override
         public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
             RunState state = live.runState();
-            boolean start = state.stopped() || file.runState().isRestartOf(state);
+            if (file.runState().isRestartOf(state)) {
+                state = state.restart(null);
+            } else if (state.stopped() || file.runState().isStartOf(state)) {
+                state = state.start();
+            }
             return file.keepingScaled(live.replicas())
-                    .withRunState(start ? state.restart(null) : state)
+                    .withRunState(state)
                     .changeTask(task ->
                             task.withForceUpdate(
                                     Math.max(task.forceUpdate(), live.task().forceUpdate())));

@@ -23,7 +23,7 @@ public final class Reconciler {
         /// The removed and added values, a line each; empty if nothing changes.
         public List<Phrase> lines() {
             List<Phrase> lines = SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
-            return lines.isEmpty() && spec.runState().isRestartOf(live.runState())
+            return lines.isEmpty() && spec.runState().isStartOf(live.runState())
                     ? List.of(ServiceStep.UpdateService.START)
                     : lines;
         }

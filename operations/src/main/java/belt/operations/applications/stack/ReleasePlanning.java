@@ -50,7 +50,7 @@ record ReleasePlanning(
                     && !ReleaseState.isSame(
                             job, current.spec().withNetworkNames(live.networkNames()))
                     && wanted.task().forceUpdate() <= current.spec().task().forceUpdate()
-                    && !wanted.runState().isRestartOf(current.spec().runState())
+                    && !wanted.runState().isStartOf(current.spec().runState())
                     && ServiceOutcome.hasCompleted(tasks, current)) {
                 skipped.add(job);
                 kept.put(job.name(), current.spec());
