@@ -11,7 +11,7 @@ final class ForeignWords {
                     Map.entry("run", "belt service create IMAGE"),
                     Map.entry("ps", "belt service ps SERVICE"),
                     Map.entry("scale", "belt service scale SERVICE=2"),
-                    Map.entry("compose kill", "belt compose stop -t 0"),
+                    Map.entry("compose pause", "belt compose stop"),
                     Map.entry("compose ls", "belt stack ls"),
                     Map.entry("context", "belt cluster ls"),
                     Map.entry("nodes", "belt node ls"),

@@ -56,8 +56,13 @@ final class ComposeStart implements Command {
                 .check(services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
-                        services,
-                        each -> PlannedChange.update("service", each.name(), Phrase.note("start")))
+                        selected.services(),
+                        each ->
+                                services.contains(each)
+                                        ? PlannedChange.update(
+                                                "service", each.name(), Phrase.note("start"))
+                                        : PlannedChange.keep(
+                                                "service", each.name(), "is not stopped"))
                 .namingCluster()
                 .showing(call.out()::announce)
                 .run(() -> {
