@@ -4,7 +4,9 @@ import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,7 +17,9 @@ final class DefaultClaims {
     private final VolumeState state;
     private final ClaimRequest request;
     private final Set<String> defaults = new TreeSet<>();
-    private final List<String> notices = new ArrayList<>();
+
+    /// The data volumes that remain unclaimed, by the reason.
+    private final Map<String, List<String>> unclaimed = new LinkedHashMap<>();
 
     DefaultClaims(ClaimRequest request, VolumeState state) {
         this.state = state;
@@ -43,7 +47,16 @@ final class DefaultClaims {
 
     /// Warnings about data volumes that remain unclaimed.
     List<String> notices() {
-        return List.copyOf(notices);
+        return unclaimed.entrySet().stream()
+                .map(each -> notice(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private String notice(String reason, List<String> volumes) {
+        String others = String.join(", ", volumes.subList(1, volumes.size()));
+        return "volume %s is not claimed, because %s: a task on another node finds it empty. %s"
+                        .formatted(volumes.getFirst(), reason, request.origin().advice())
+                + (others.isEmpty() ? "" : ". The same applies to " + others);
     }
 
     /// The requested services with the default claims in their labels.
@@ -93,9 +106,7 @@ final class DefaultClaims {
                 state.enforcesClaims() && state.isClaimed(name) && !request.releases(name, state);
         boolean pinned = users.size() == 1 && isPinned(users.getFirst());
         if (obstacle.isPresent() && !staysClaimed && !pinned) {
-            notices.add(
-                    "volume %s is not claimed, because %s: a task on another node finds it empty. %s"
-                            .formatted(name, obstacle.get(), request.origin().advice()));
+            unclaimed.computeIfAbsent(obstacle.get(), _ -> new ArrayList<>()).add(name);
         }
         return obstacle.isEmpty();
     }
