@@ -60,6 +60,11 @@ class AdoptionTest {
         }
 
         @Override
+        public List<String> unfinished() {
+            return List.of();
+        }
+
+        @Override
         public String storeImage(String id) {
             return id;
         }

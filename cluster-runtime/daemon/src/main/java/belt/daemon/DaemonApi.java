@@ -108,7 +108,11 @@ record DaemonApi(
                         background);
         var disk = new DaemonDisk(runtime.volumes());
         new NodeDiskApi(disk).addTo(router);
-        new PruneApi(engine, new DaemonNeeds(node, disk, runtime.images()), clock).addTo(router);
+        new PruneApi(
+                        engine,
+                        new DaemonNeeds(node, disk, runtime.images(), runtime.adoptions()),
+                        clock)
+                .addTo(router);
         runtime.adoptions().ifPresent(adoptions -> new AdoptionApi(adoptions).addTo(router));
         return router;
     }

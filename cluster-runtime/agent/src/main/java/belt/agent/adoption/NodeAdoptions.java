@@ -59,6 +59,12 @@ public final class NodeAdoptions {
         this.directory = directory;
     }
 
+    /// The projects whose adoption has begun and is neither finished nor undone.
+    public List<String> unfinished() {
+        String[] journals = directory.toFile().list();
+        return journals == null ? List.of() : List.of(journals);
+    }
+
     /// Records how to restore the project, and creates the new volumes. The old containers keep running.
     public void prepare(String project, AdoptionRequest request) throws InterruptedException {
         locked(

@@ -5,6 +5,7 @@ import belt.agent.image.NodeImages;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.AdoptionRequest;
 import belt.model.ServiceSpec;
+import java.util.List;
 
 /// Gives the API access to the node's adoptions.
 ///
@@ -41,5 +42,10 @@ public record DaemonAdoptions(NodeAdoptions adoptions, NodeImages images, Runnab
     @Override
     public void undo(String project) throws InterruptedException {
         adoptions.undo(project);
+    }
+
+    @Override
+    public List<String> unfinished() {
+        return adoptions.unfinished();
     }
 }

@@ -19,6 +19,8 @@ public final class AdoptionApi {
 
     /// The agent's `NodeAdoptions` documents the operations.
     public interface Adoptions {
+        List<String> unfinished();
+
         String storeImage(String id) throws InterruptedException;
 
         void prepare(String project, AdoptionRequest request) throws InterruptedException;
