@@ -135,6 +135,11 @@ public final class Execution {
 
     /// A run that changes nothing does only this.
     public Execution unlessUnchanged(Step instead) {
+        noting(() -> {
+            if (call.out().structured()) {
+                call.out().expectResults();
+            }
+        });
         beforeWork.add(() -> {
             boolean changes = changes();
             if (!changes) {
