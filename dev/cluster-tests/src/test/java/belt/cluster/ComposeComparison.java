@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /// Takes one project through its phases with Compose and then with belt, and compares the facts of each phase. Used by one thread.
 final class ComposeComparison {
@@ -46,7 +45,7 @@ final class ComposeComparison {
         this.reports = reports;
     }
 
-    /// @return the failed commands, and the differences that belt did not announce
+    /// @return the failed commands, and the differences that are not allowed
     List<String> run() throws IOException, InterruptedException {
         Files.writeString(reports.resolve(project.name() + ".txt"), project.text());
         runPhases(ComposeSide.create(terminal, "compose", project));
@@ -58,17 +57,15 @@ final class ComposeComparison {
     }
 
     private void runPhases(ComposeSide side) throws IOException, InterruptedException {
-        var output = new StringBuilder();
         try {
             for (Phase phase : Phase.values()) {
                 String printed = enter(phase, side);
-                output.append(printed);
                 log.append("== %s, %s%n%s".formatted(side.tool(), phase, printed));
                 if (side.tool().equals("compose")) {
                     reference.put(
                             phase, settle(side, phase, facts -> unmetExpectations(phase, facts)));
                 } else {
-                    compare(side, phase, output.toString());
+                    compare(side, phase);
                 }
             }
         } catch (AssertionError e) {
@@ -90,19 +87,18 @@ final class ComposeComparison {
         };
     }
 
-    private void compare(ComposeSide side, Phase phase, String output)
-            throws IOException, InterruptedException {
+    private void compare(ComposeSide side, Phase phase) throws IOException, InterruptedException {
         Map<String, String> settled =
                 settle(
                         side,
                         phase,
                         facts ->
                                 differences(phase, facts).stream()
-                                        .filter(difference -> !isAnnounced(difference, output))
+                                        .filter(difference -> !isAllowed(difference))
                                         .toList());
         differences(phase, settled).stream()
-                .filter(difference -> isAnnounced(difference, output))
-                .forEach(difference -> log.append("announced: ").append(difference).append('\n'));
+                .filter(difference -> isAllowed(difference))
+                .forEach(difference -> log.append("allowed: ").append(difference).append('\n'));
     }
 
     /// Observes until the facts are right and the same twice in a row, or stay wrong.
@@ -200,12 +196,12 @@ final class ComposeComparison {
         return differences;
     }
 
-    private boolean isAnnounced(String difference, String output) {
-        return project.values("notice").stream()
-                .map(rule -> rule.split(" => ", 2))
+    private boolean isAllowed(String difference) {
+        return project.values("allowed").stream()
+                .map(rule -> rule.split(" ", 2))
                 .anyMatch(rule ->
-                        difference.matches(rule[0])
-                                && Pattern.compile(rule[1]).matcher(output).find());
+                        difference.matches(rule[1])
+                                && ComposeDifference.valueOf(rule[0]).canExplain(difference));
     }
 
     private void fail(ComposeSide side, String reason) {

@@ -53,7 +53,7 @@ final class ComposeGenerator {
                         first beta.1 env VERSION = one
                         edited beta.1 env VERSION = two
                         again beta.1 env VERSION = two
-                        notice alpha.1 container: Compose kept, belt new => ~ service seed\\d+_alpha\\s+- bind content
+                        allowed LOCAL_EDITS alpha.1 container: Compose kept, belt new
                         """);
         var files =
                 new StringBuilder(

@@ -45,7 +45,9 @@ class ComposeReferenceIT {
         Images.currentEngine();
         Files.createDirectories(REPORTS);
         terminal.open(new Operator(Operator.CLONE, directory));
-        terminal.ok(ComposeSide.withFunctions("create_reference; create_cluster"));
+        terminal.ok(
+                ComposeSide.withFunctions(
+                        "create_reference_with_images; create_cluster node{1..3}"));
 
         var tests = new ArrayList<DynamicTest>();
         checks.forEach((name, check) -> {

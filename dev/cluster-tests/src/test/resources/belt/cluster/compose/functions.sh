@@ -4,7 +4,8 @@ RESOURCES=${BASH_SOURCE[0]%/*}
 CACHE=/var/cache/belt-compose
 unset "${!COMPOSE_@}" "${!DOCKER_@}"
 
-machines() { if [[ $SIDE = belt ]]; then echo node{1..3}; else echo reference; fi; }
+nodes() { cat "$WORK/nodes"; }
+machines() { if [[ $SIDE = belt ]]; then nodes; else echo reference; fi; }
 pid_of() { cat "$WORK/$1.pid"; }
 root_of() { echo "/proc/$(pid_of "$1")/root"; }
 address_of() { cat "$WORK/$1.address"; }
@@ -80,7 +81,7 @@ register() {
         [[ $(readlink "/proc/$pid/ns/net") != "$namespace" ]] || echo "$pid" >"$WORK/$1.pid"
     done
     nsenter -t "$(pid_of "$1")" -n docker-registry serve "$WORK/registry.yml" &>"$WORK/$1.registry.log" 9>&- &
-    echo $! >>"$WORK/registries"
+    echo $! >"$WORK/$1.registry"
     in_network_of "$1" curl -sf --noproxy "*" --retry 8 --retry-connrefused http://127.0.0.1:5000/v2/
 }
 
@@ -98,38 +99,48 @@ push_images() {
     echo "$stamp" >"$CACHE/stamp"
 }
 
+# configure_registry STORAGE
+configure_registry() { echo "{version: 0.1, storage: {filesystem: {rootdirectory: '$1'}}, http: {addr: '127.0.0.1:5000'}}" >"$WORK/registry.yml"; }
+
 # Creates the machine for Compose, which belongs to no cluster.
 create_reference() (
-    mkdir -p "$CACHE" "$WORK/reference"
-    exec 9>"$CACHE/lock"
-    flock 9
-    nsenter "--net=${HOST_NETWORK:-/proc/self/ns/net}" bash "$RESOURCES/programs.sh" "$CACHE"
-    echo "{version: 0.1, storage: {filesystem: {rootdirectory: $CACHE/registry}}, http: {addr: '127.0.0.1:5000'}}" >"$WORK/registry.yml"
+    mkdir "$WORK/reference"
     cd "$WORK/reference" || exit
     belt cluster new --driver local reference
     belt use reference
     belt create --image current-engine 4gb reference
     register reference
     mkdir -p "$(root_of reference)/srv"
-    ln -s "$(root_of reference)/srv" "$WORK/compose"
     cp /var/cache/belt-judges/bin/docker-compose "$(root_of reference)/usr/libexec/docker/cli-plugins"
+)
+
+create_reference_with_images() (
+    mkdir -p "$CACHE"
+    exec 9>"$CACHE/lock"
+    flock 9
+    nsenter "--net=${HOST_NETWORK:-/proc/self/ns/net}" bash "$RESOURCES/programs.sh" "$CACHE"
+    configure_registry "$CACHE/registry"
+    create_reference
+    ln -s "$(root_of reference)/srv" "$WORK/compose"
     push_images
 )
 
+# create_cluster MANAGER WORKER...
 create_cluster() (
+    echo "$@" >"$WORK/nodes"
     mkdir "$WORK/belt"
     cd "$WORK/belt" || exit
     belt cluster new --driver local projects
     belt use projects
-    belt create --image current-engine 4gb node{1..3}
-    belt init node1
-    belt join node2 node3
-    for machine in node{1..3}; do register "$machine"; done
+    belt create --image current-engine 4gb "$@"
+    belt init "$1"
+    belt join "${@:2}"
+    for machine; do register "$machine"; done
 )
 
 remove_machines() {
     local directory
-    xargs kill <"$WORK/registries" || true
+    cat "$WORK"/*.registry | xargs kill || true
     for directory in reference belt; do
         env -C "$WORK/$directory" belt rm -y --accept-risk data-loss,lose-quorum @all || true
     done
@@ -138,5 +149,5 @@ remove_machines() {
 # save_logs DIRECTORY
 save_logs() {
     local machine
-    for machine in node{1..3}; do cp "$(root_of "$machine")/var/log/belt/beltd.log" "$1/$machine.beltd" || true; done
+    for machine in $(nodes); do cp "$(root_of "$machine")/var/log/belt/beltd.log" "$1/$machine.beltd" || true; done
 }

@@ -1,0 +1,49 @@
+package belt.cluster;
+
+/// The only ways in which a project may behave differently under belt. `docs/guides/compose.md` prints the same list.
+enum ComposeDifference {
+    LOCAL_EDITS(
+            "Local edits to bind-mounted files, secrets, and configs arrive with the next `up`, which restarts or replaces the containers that"
+                    + " mount them. Files that containers write stay in the cluster.",
+            "\\S+ container: Compose kept, belt new"),
+    CHECKOUTS(
+            "All checkouts of a project share its bind-mounted data. A file is not removed from a writable mount because another checkout"
+                    + " lacks it."),
+    BUILDS("`up` and `run` always behave as if you had passed `--build`."),
+    CONSENT(
+            "A command that deletes data, or switches a service to other data, asks first. In a script, add `-y --accept-risk data-loss`."),
+    EXIT_CODES(
+            "A command that fails can have a different nonzero exit code. `exec` and `run` return your command's exit code."),
+    RETAINED_DATA(
+            "Anonymous volumes are reused after their containers are removed, unless you pass `-v`. A prune does not delete a project's"
+                    + " stopped containers or volumes, or change its image versions.",
+            "\\S+ content .*"),
+    REBOOTS("Containers that were running before a reboot start again, even with `restart: no`."),
+    SECRETS(
+            "Secrets and configs are read-only mounts, with mode 0444 by default.",
+            "\\S+ (mode .*, belt -r--r--r--|mount .*, belt ro)"),
+    LINKS(
+            "An alias from `links` resolves for every service on the network.",
+            "\\S+ (resolves|reaches) .*, belt yes");
+
+    private final String sentence;
+    private final String symptom;
+
+    ComposeDifference(String sentence) {
+        this(sentence, "");
+    }
+
+    /// @param symptom matches the differences that a project's `allowed` directive can attribute to this entry
+    ComposeDifference(String sentence, String symptom) {
+        this.sentence = sentence;
+        this.symptom = symptom;
+    }
+
+    String sentence() {
+        return sentence;
+    }
+
+    boolean canExplain(String difference) {
+        return difference.matches(symptom);
+    }
+}
