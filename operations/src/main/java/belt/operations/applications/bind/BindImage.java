@@ -41,7 +41,7 @@ public final class BindImage {
         this.root = root;
         this.tree = tree;
         try {
-            layer = writeLayer(OutputStream.nullOutputStream());
+            layer = writeLayer(OutputStream.nullOutputStream(), true);
         } catch (IOException e) {
             throw bind.invalid(
                     BindProblem.UNREADABLE, root, "cannot be read: " + FileFailure.reason(e));
@@ -110,7 +110,7 @@ public final class BindImage {
                 "layer.tar",
                 layer.sizeBytes(),
                 content -> {
-                    if (!writeLayer(content).equals(layer)) {
+                    if (!writeLayer(content, false).digest().equals(layer.digest())) {
                         throw changed(root);
                     }
                 });
@@ -127,7 +127,8 @@ public final class BindImage {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private Layer writeLayer(OutputStream out) throws IOException {
+    /// @param withContentDigest false to save the time for it
+    private Layer writeLayer(OutputStream out, boolean withContentDigest) throws IOException {
         var measured =
                 new DigestOutputStream(out, Sha256.algorithm()) {
                     private long count;
@@ -144,7 +145,7 @@ public final class BindImage {
             try (InputStream content = open(each.getKey(), each.getValue().sizeBytes())) {
                 tar.copyWithOwner(
                         each.getValue(),
-                        tree.isInSeed(each.getKey())
+                        !withContentDigest || tree.isInSeed(each.getKey())
                                 ? content
                                 : new DigestInputStream(content, contents));
             }
