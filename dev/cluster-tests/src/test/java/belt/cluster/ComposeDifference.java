@@ -18,7 +18,8 @@ enum ComposeDifference {
             "Anonymous volumes are reused after their containers are removed, unless you pass `-v`. A prune does not delete a project's"
                     + " stopped containers or volumes, or change its image versions.",
             "\\S+ content .*"),
-    REBOOTS("Containers that were running before a reboot start again, even with `restart: no`."),
+    REBOOTS(
+            "After a reboot, running containers start again and stopped ones stay stopped, regardless of their `restart` policy."),
     SECRETS(
             "Secrets and configs are read-only mounts, with mode 0444 by default.",
             "\\S+ (mode .*, belt -r--r--r--|mount .*, belt ro)"),

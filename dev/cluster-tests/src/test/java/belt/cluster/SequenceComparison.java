@@ -89,6 +89,9 @@ final class SequenceComparison {
                     passedSteps++;
                 }
                 if (findAwaitedEvent().isPresent()) {
+                    if (findAwaitedEvent().get() == MachineEvent.REBOOT) {
+                        prepareReboot();
+                    }
                     return;
                 }
             }
@@ -136,13 +139,29 @@ final class SequenceComparison {
             }
             case MachineEvent.PRUNE -> compare(PATIENCE, _ -> true);
             case MachineEvent.REBOOT -> {
-                for (Container container : compose.containers().values()) {
-                    if (container.isRunning()) { // ComposeDifference.REBOOTS
-                        tools.shell("engine reference start " + container.text("/Id"));
-                    }
-                }
+                finishReboot();
                 compare(REBOOT_PATIENCE, _ -> true);
             }
+        }
+    }
+
+    /// With {@link #finishReboot}, makes Compose's containers follow {@link ComposeDifference#REBOOTS}.
+    private void prepareReboot() {
+        for (Container container : compose.containers().values()) {
+            if (!container.isRunning()) {
+                tools.shell("engine reference update --restart no " + container.text("/Id"));
+            }
+        }
+    }
+
+    private void finishReboot() {
+        for (Container container : compose.containers().values()) {
+            String command =
+                    container.isRunning()
+                            ? "start"
+                            : "update --restart "
+                                    + container.text("/HostConfig/RestartPolicy/Name");
+            tools.shell("engine reference " + command + " " + container.text("/Id"));
         }
     }
 
