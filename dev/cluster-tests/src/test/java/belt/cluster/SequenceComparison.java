@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Applies one sequence to both tools, and compares them after every command and every step. After a difference, the
 /// sequence continues so that its log shows further ones. Used by one thread at a time.
@@ -173,12 +172,11 @@ final class SequenceComparison {
                 && actual.err().contains("data-loss")
                 && allowances.mayNeedConsent(command)) {
             log("allowed by " + ComposeDifference.CONSENT + ": " + actual.err());
-            actual =
-                    tools.belt(
-                            Stream.concat(
-                                            Stream.of("-y", "--accept-risk", "data-loss"),
-                                            command.arguments().stream())
-                                    .toList());
+            var words = new ArrayList<>(command.arguments());
+            words.addAll(
+                    words.indexOf(command.subcommand()) + 1,
+                    List.of("-y", "--accept-risk", "data-loss"));
+            actual = tools.belt(words);
         }
         String results = describe("Compose", expected) + describe("belt", actual);
         log("$ " + lastAction + "\n" + results);

@@ -233,8 +233,9 @@ final class SequenceGenerator {
     /// A command that leaves a new file in the container and in each writable mount.
     private List<String> writer(String service) {
         String script =
-                "for d in /layer /mnt/*; do echo $SERVICE >$d/row%d; done 2>&-; echo $IMAGE $VARIABLE; exit %d";
-        return List.of(service, "sh", "-c", script.formatted(step, pick(0, 0, 42)));
+                "for d in /layer /mnt/*; do echo $SERVICE >$d/row%d; done 2>&-; echo $IMAGE $VARIABLE; exit %d"
+                        .formatted(step, pick(0, 0, 42));
+        return List.of(service, "sh", "-c", script);
     }
 
     private String editDefinition() {

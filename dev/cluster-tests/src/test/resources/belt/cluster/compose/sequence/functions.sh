@@ -5,7 +5,12 @@ REPOSITORY=http://127.0.0.1:5000/v2/app
 registry() { in_network_of reference curl -sSf --noproxy "*" "$@"; }
 digest_of() { echo "sha256:$(sha256sum <"$1" | cut -d' ' -f1)"; }
 descriptor() { printf '{"mediaType": "application/vnd.oci.image.%s", "digest": "%s", "size": %d}' "$1" "$(digest_of "$2")" "$(wc -c <"$2")"; }
-upload() { registry -T - "$(registry -X POST -w '%header{location}' $REPOSITORY/blobs/uploads/)&digest=$(digest_of "$1")" <"$1"; }
+
+upload() {
+    local url
+    url="$(registry -X POST -w '%header{location}' $REPOSITORY/blobs/uploads/)&digest=$(digest_of "$1")"
+    registry -T - "$url" <"$1"
+}
 
 # publish VERSION TAG...: points each tag to a new image
 publish() {
