@@ -144,6 +144,11 @@ public final class Adopter {
                 throw new BeltException.OperationFailed(
                         ServiceProblem.DOES_NOT_RUN, String.valueOf(late.getMessage()), late);
             }
+            if (e instanceof BeltException failure
+                    && failure.code() == ServiceProblem.DOES_NOT_RUN) {
+                // The usual remedy names a service that no longer exists.
+                throw failure.withRemedy("belt compose config");
+            }
             throw e;
         }
         finish(name, node);

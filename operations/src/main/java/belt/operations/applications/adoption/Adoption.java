@@ -4,8 +4,10 @@ import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.ImageStep;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
@@ -76,6 +78,11 @@ public record Adoption(
         steps.removeIf(step ->
                 step instanceof ImageStep.BuildImage build
                         && images.containsKey(build.build().service()));
+        steps.replaceAll(step ->
+                step instanceof ServiceStep.UpdateService update
+                                && images.containsKey(update.spec().name())
+                        ? keepingImage(update)
+                        : step);
         steps.addFirst(
                 new Adoption(
                         project,
@@ -91,6 +98,19 @@ public record Adoption(
                         List.copyOf(lines)));
         return new ProjectPlan(
                 spec, plan.live(), new StackPlan(spec.name(), steps), plan.orphans());
+    }
+
+    /// When an adoption is resumed, the planner expects a build to replace the image.
+    private static StackStep keepingImage(ServiceStep.UpdateService update) {
+        String repository = ImageName.repository(update.spec().image()) + ":";
+        return new ServiceStep.UpdateService(
+                update.id(),
+                update.spec(),
+                update.differences().stream()
+                        .filter(line -> !line.text().contains(repository))
+                        .toList(),
+                update.file(),
+                update.ownership());
     }
 
     private static int depth(StackSpec spec, String service) {

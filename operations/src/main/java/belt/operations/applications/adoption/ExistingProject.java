@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 public record ExistingProject(String name, NodeSummary node, List<ComposeContainer> containers) {
 
     private static final int MAX_SURVEYED = 100;
+    private static final int ATTEMPTS = 3;
 
     /// Asks the nodes, unless the cluster already runs the project. Changes nothing.
     ///
@@ -67,7 +68,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                             ? new ExistingProject(name, begun.get(), List.of())
                             : resume(manager, name, begun.get()).limitedTo(spec, inactive));
         }
-        List<ExistingProject> all = survey(manager, nodes);
+        List<ExistingProject> all = survey(manager, name, nodes);
         List<ExistingProject> found =
                 all.stream().filter(each -> each.name().equals(name)).toList();
         if (found.isEmpty()) {
@@ -101,7 +102,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
 
     /// Whether any node has containers of Docker Compose for this project.
     public static boolean exists(ClusterClient manager, String name) {
-        return survey(manager, manager.nodes().list()).stream()
+        return survey(manager, name, manager.nodes().list()).stream()
                 .anyMatch(each -> each.name().equals(name));
     }
 
@@ -119,7 +120,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node) {
-        NodeVolumes answer = manager.volumes().survey(List.of(node.id())).get(node.id());
+        NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
         if (answer == null) {
             throw new BeltException.Unreachable(
                             ClientProblem.UNREACHABLE,
@@ -131,7 +132,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// In a large cluster, only nodes that have reported data are asked.
-    private static List<ExistingProject> survey(ClusterClient manager, List<NodeSummary> nodes) {
+    private static List<ExistingProject> survey(
+            ClusterClient manager, String project, List<NodeSummary> nodes) {
         Map<String, NodeVolumes> reports =
                 nodes.size() <= MAX_SURVEYED ? Map.of() : manager.volumes().reported();
         List<NodeSummary> asked =
@@ -145,7 +147,14 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                     asked.subList(start, Math.min(asked.size(), start + MAX_SURVEYED));
             Map<String, NodeVolumes> answers;
             try {
-                answers = manager.volumes().survey(batch.stream().map(NodeSummary::id).toList());
+                answers = ask(manager, batch);
+                requireAnswers(
+                        manager,
+                        project,
+                        batch.stream()
+                                .filter(node ->
+                                        node.knowsVolumes() && !answers.containsKey(node.id()))
+                                .toList());
             } catch (BeltException.MissingCredentials _) {
                 break; // This role can only preview a deployment.
             }
@@ -155,6 +164,43 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                                     found.add(new ExistingProject(name, node, containers))));
         }
         return found;
+    }
+
+    /// A busy node can miss the survey's deadline.
+    private static Map<String, NodeVolumes> ask(ClusterClient manager, List<NodeSummary> nodes) {
+        var answers = new HashMap<String, NodeVolumes>();
+        for (int attempt = 0; attempt < ATTEMPTS && answers.size() < nodes.size(); attempt++) {
+            answers.putAll(
+                    manager.volumes()
+                            .survey(
+                                    nodes.stream()
+                                            .map(NodeSummary::id)
+                                            .filter(id -> !answers.containsKey(id))
+                                            .toList()));
+        }
+        return answers;
+    }
+
+    /// Silence must not count as an empty server, unless the node's last report rules out that it has the project's data.
+    private static void requireAnswers(
+            ClusterClient manager, String project, List<NodeSummary> silent) {
+        Map<String, NodeVolumes> reports =
+                silent.isEmpty() ? Map.of() : manager.volumes().reported();
+        for (NodeSummary node : silent) {
+            NodeVolumes report = reports.get(node.id());
+            if (report == null
+                    || !report.paths().isEmpty()
+                    || report.volumes().stream()
+                            .anyMatch(each ->
+                                    each.name().startsWith(project + "_")
+                                            && each.identity() == null)) {
+                throw new BeltException.Unreachable(
+                                ClientProblem.UNREACHABLE,
+                                "cannot check whether Docker Compose has project %s on %s: the node is not responding"
+                                        .formatted(project, node.hostname()))
+                        .withRemedy("belt why " + node.hostname());
+            }
+        }
     }
 
     private static Map<String, List<ComposeContainer>> byProject(NodeVolumes answer) {
