@@ -464,7 +464,7 @@ final class TaskRunner {
         if (next.state().terminal()) {
             around.stopping().remove(work);
         }
-        if (next.state().terminal() && work.hasFiles()) {
+        if (next.state().terminal() && work.hasFiles() && !work.keepsFiles()) {
             Thread.ofVirtual().name("forget " + work.id()).start(this::forgetFilesEarly);
         }
     }

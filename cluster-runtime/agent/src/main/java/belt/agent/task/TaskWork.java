@@ -1,6 +1,7 @@
 package belt.agent.task;
 
 import belt.api.TaskMessage.AssignedTask;
+import belt.model.Dialect;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -28,6 +29,11 @@ public record TaskWork(
     /// Whether it has secrets or configs.
     public boolean hasFiles() {
         return spec.task().container().files().findAny().isPresent();
+    }
+
+    /// Whether its secrets and configs outlast its exit. The engine cannot copy files to or from a container whose mounts are missing.
+    boolean keepsFiles() {
+        return spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE) && spec.schedule().isEmpty();
     }
 
     /// `web.1`, or `web.<node id>` for slot 0 (swarm-semantics §1.5).

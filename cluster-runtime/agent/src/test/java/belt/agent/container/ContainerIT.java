@@ -20,6 +20,7 @@ import belt.engine.ContainerState;
 import belt.linux.NetNamespace;
 import belt.model.ContainerStatus;
 import belt.model.Device;
+import belt.model.Dialect;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
 import belt.model.Mount;
@@ -178,6 +179,27 @@ class ContainerIT {
                     () ->
                             !Files.exists(leader.folder.resolve(task))
                                     && !Files.isSymbolicLink(leader.folder.resolve(first)));
+        }
+    }
+
+    @Test
+    void filesCanBeCopiedFromAnExitedComposeContainerWithSecrets() throws Exception {
+        try (var leader = new FakeFiles().with("key", "", "hunter2")) {
+            node.close();
+            node = newNode(leader.files);
+            node.run(
+                    task,
+                    Specs.withFiles(
+                                    shell("echo rows >/dump"),
+                                    List.of(Specs.file("key", "key")),
+                                    List.of())
+                            .withDialect(Dialect.COMPOSE));
+            String container = node.await(task, TaskState.COMPLETE).containerId();
+
+            assertThat(docker().docker("cp", container + ":/dump", "-")).contains("rows");
+
+            node.remove(task);
+            Wait.until("no files", () -> !Files.exists(leader.folder.resolve(task)));
         }
     }
 
