@@ -171,6 +171,10 @@ final class ComposeRun implements Command {
                         .filter(target ->
                                 local.stream().noneMatch(mount -> mount.target().equals(target)))
                         .toList();
+        warnAboutOutput(call, targets);
+    }
+
+    private static void warnAboutOutput(Call call, List<String> targets) {
         if (!targets.isEmpty()) {
             call.out()
                     .warn(
@@ -198,6 +202,7 @@ final class ComposeRun implements Command {
                 unfinished = true;
                 for (RunMount mount : ending.finished() ? local : List.<RunMount>of()) {
                     mount.download(files(call, task), task);
+                    warnAboutOutput(call, mount.leftOnNode());
                 }
                 unfinished = !ending.finished();
                 return ending.code();

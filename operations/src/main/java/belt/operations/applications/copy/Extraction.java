@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Extracts an archive from a container, which is not trusted. Nothing is written outside the destination or through a symbolic link, no
-/// devices or set-user-ID files are created, and a file is replaced only after it has arrived completely. Used once.
+/// devices or set-user-ID files are created, and a file is replaced only after it has arrived completely. Workspaces are skipped.
+/// Used once.
 final class Extraction {
     private final Path destination;
     private final Predicate<TarEntry> wanted;
@@ -44,6 +45,9 @@ final class Extraction {
         archiveRoot = parse(next.orElseThrow(() -> new IOException("the archive is empty")).name());
         for (; next.isPresent(); next = tar.next()) {
             TarEntry entry = next.get().withName(relative(next.get().name()));
+            if (LocalTree.isInWorkspace(entry.name())) {
+                continue;
+            }
             if (entry.isFile()) {
                 files.add(entry.name());
             }

@@ -3,6 +3,7 @@ package belt.operations.applications.copy;
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarOutput;
 import belt.operations.workspace.file.FilePrefix;
+import belt.operations.workspace.state.Workspace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,10 +16,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A local file or directory that is sent to a container. Sockets, pipes and devices are left out.
+/// A local file or directory that is sent to a container. Sockets, pipes, devices and workspaces are left out.
 ///
 /// @param entries parents first, named relative to the root, whose own name is empty
 record LocalTree(Path root, List<TarEntry> entries) {
@@ -31,7 +33,7 @@ record LocalTree(Path root, List<TarEntry> entries) {
 
     private void add(Path path, Predicate<String> included) throws IOException {
         String name = root.relativize(path).toString();
-        if (!included.test(name)) {
+        if (isInWorkspace(name) || !included.test(name)) {
             return;
         }
         TarEntry entry = describe(name);
@@ -49,6 +51,11 @@ record LocalTree(Path root, List<TarEntry> entries) {
         } else if (entry.isFile() && !Files.isReadable(path)) {
             throw new AccessDeniedException(path.toString());
         }
+    }
+
+    /// Whether a relative path is in a directory that holds a cluster's keys. Some file systems ignore case.
+    static boolean isInWorkspace(String name) {
+        return ("/" + name.toLowerCase(Locale.ROOT) + "/").contains("/" + Workspace.FOLDER + "/");
     }
 
     /// Reads the current attributes of an entry.

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// A local path that `compose run --volume` mounts. The command's changes are copied back when it exits. Used once.
 public final class RunMount {
@@ -21,6 +23,7 @@ public final class RunMount {
     private final Path target;
     private final boolean temporary;
     private final Map<String, TarEntry> sent = new LinkedHashMap<>();
+    private final Set<String> leftOnNode = new TreeSet<>();
 
     /// @param temporary whether the container gets a copy of the directory in a volume of its own; otherwise it is deployed as a bind mount
     public RunMount(Path source, String target, boolean temporary) {
@@ -70,14 +73,12 @@ public final class RunMount {
         }
     }
 
-    /// Leaves out the cluster's keys, and the paths that other mounts cover.
+    /// Leaves out the paths that other mounts cover.
     private boolean includes(TaskSummary task, String name) {
-        return !("/" + name + "/").contains("/.belt/")
-                && task.spec().container().mounts().stream()
-                        .map(mount -> Path.of(mount.target()))
-                        .noneMatch(other ->
-                                !target.startsWith(other)
-                                        && target.resolve(name).startsWith(other));
+        return task.spec().container().mounts().stream()
+                .map(mount -> Path.of(mount.target()))
+                .noneMatch(other ->
+                        !target.startsWith(other) && target.resolve(name).startsWith(other));
     }
 
     /// Applies the changes of a container that has exited.
@@ -111,9 +112,20 @@ public final class RunMount {
     }
 
     /// Services may be writing to the same directory, so their subdirectories stay on the node.
-    private static boolean isOutput(TaskSummary task, TarEntry entry) {
-        return entry.isFile()
-                && !entry.name().contains("/")
-                && entry.modified().getEpochSecond() >= task.createdAt().getEpochSecond();
+    private boolean isOutput(TaskSummary task, TarEntry entry) {
+        if (!entry.isFile()
+                || entry.modified().getEpochSecond() < task.createdAt().getEpochSecond()) {
+            return false;
+        }
+        int slash = entry.name().indexOf('/');
+        if (slash >= 0) {
+            leftOnNode.add(target.resolve(entry.name().substring(0, slash)).toString());
+        }
+        return slash < 0;
+    }
+
+    /// The container's directories with changes that {@link #download} did not copy.
+    public List<String> leftOnNode() {
+        return List.copyOf(leftOnNode);
     }
 }

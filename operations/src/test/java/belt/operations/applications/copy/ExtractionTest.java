@@ -3,6 +3,7 @@ package belt.operations.applications.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.core.tar.TarEntry;
 import belt.core.tar.TarOutput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -74,5 +75,20 @@ class ExtractionTest {
                 .isInstanceOf(EOFException.class);
         assertThat(backup).hasContent("yesterday");
         assertThat(root.toFile().list()).containsExactly("copy");
+    }
+
+    @Test
+    void theKeysOfAClusterAreNeitherSentNorReplaced() throws IOException {
+        Path key =
+                Files.writeString(
+                        Files.createDirectories(root.resolve("copy/.belt")).resolve("key"), "mine");
+        assertThat(LocalTree.scan(root, _ -> true).entries())
+                .extracting(TarEntry::name)
+                .containsExactly("", "copy");
+
+        tar.folder("data", 0755, Instant.EPOCH);
+        tar.file("data/.belt/key", new byte[1]);
+        extract();
+        assertThat(key).hasContent("mine");
     }
 }
