@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
@@ -10,6 +11,9 @@ import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
+import belt.model.setting.RunState;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.project.ProjectLifecycle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +122,38 @@ class ComposeCommandsTest {
         compose(0, "-p shop down");
         assertThat(compose(0, "down")).isEqualTo("nothing to do\n");
         assertThat(services()).isEmpty();
+    }
+
+    @Test
+    void restartWorksAfterAnOlderClientHasRemovedTheRunState() throws IOException {
+        write("web: {image: hello}");
+        compose(0, "up -d");
+        compose(0, "restart");
+        cluster.api().services().change("shop_web", spec -> spec.withRunState(RunState.INITIAL));
+        compose(0, "restart");
+        assertThat(tasks("web")).hasSize(3);
+
+        compose(0, "stop");
+        cluster.api().services().change("shop_web", spec -> spec.withRunState(RunState.INITIAL));
+        awaitStatus("web", "running");
+    }
+
+    @Test
+    void aSignalStopsAServiceOnlyIfItsContainersExit() throws IOException, InterruptedException {
+        write("web: {image: hello, restart: always, stop_grace_period: 1s}");
+        compose(0, "up -d");
+        ServiceSummary web = cluster.api().services().require("shop_web");
+        List<TaskSummary> signaled = DeployedProject.tasks(cluster.api(), web).toList();
+        ProjectLifecycle.keepStopped(cluster.api(), web, signaled);
+        assertThat(cluster.api().services().require("shop_web").spec().stopped()).isFalse();
+
+        tasks("web").getFirst().exit(143);
+        Await.until(
+                "web has exited",
+                () -> cluster.api().tasks().require(signaled.getFirst().id()),
+                task -> !task.running());
+        ProjectLifecycle.keepStopped(cluster.api(), web, signaled);
+        assertThat(cluster.api().services().require("shop_web").spec().stopped()).isTrue();
     }
 
     private String containers() {

@@ -11,6 +11,7 @@ import belt.client.TaskSummary;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.ProjectLifecycle;
 import java.time.Duration;
+import java.util.List;
 
 /// `belt compose kill`.
 final class ComposeKill implements Command {
@@ -34,7 +35,7 @@ final class ComposeKill implements Command {
                                 "belt compose kill -s HUP proxy",
                                 "make a server reload its configuration")
                         .note(
-                                "If a signal other than SIGKILL ends a container, its restart policy applies.")
+                                "A service that SIGKILL, SIGTERM, SIGINT or SIGQUIT ends remains stopped.")
                         .unplannable("the effects of a signal cannot be predicted");
         return project.addTo(spec);
     }
@@ -53,15 +54,19 @@ final class ComposeKill implements Command {
                             selected.report(call, "killed"));
             return Exit.DONE;
         }
-        for (ServiceSummary service : selected.services()) {
-            for (TaskSummary task :
+        for (ServiceSummary service : selected.services().reversed()) {
+            List<TaskSummary> tasks =
                     DeployedProject.tasks(selected.manager(), service)
                             .filter(TaskSummary::running)
-                            .toList()) {
+                            .toList();
+            for (TaskSummary task : tasks) {
                 TaskConsole.node(call, task)
                         .processes()
                         .signal(task.containerId(), call.get(signal));
                 selected.report(call, "signaled").accept(service);
+            }
+            if (call.get(signal).matches("(?i)(SIG)?(INT|QUIT|TERM)|2|3|15")) {
+                ProjectLifecycle.keepStopped(selected.manager(), service, tasks);
             }
         }
         return Exit.DONE;

@@ -158,7 +158,8 @@ public final class ServiceOps {
     }
 
     /// Every change of a job starts a new run, without a rolling update; of one with a schedule only a forced update does.
-    private static Service changed(Service before, ServiceSpec spec) {
+    private static Service changed(Service before, ServiceSpec sent) {
+        ServiceSpec spec = sent.withRunState(sent.runState().after(before.spec().runState()));
         Service after = withSpec(before, spec);
         boolean forced = spec.task().forceUpdate() > before.spec().task().forceUpdate();
         return spec.mode().isJob() && !spec.stopped() && (forced || spec.schedule().isEmpty())

@@ -71,4 +71,15 @@ public record RunState(
     public boolean isRestartOf(RunState earlier) {
         return restarts > earlier.restarts;
     }
+
+    /// This state as the successor of a service's current one. Clients that do not know the labels remove them, and tasks would ignore later
+    /// requests if the counters decreased.
+    public RunState after(RunState current) {
+        long minimum = current.restarts + (current.stopped && !stopped ? 1 : 0);
+        return new RunState(
+                stopped,
+                Math.max(restarts, minimum),
+                Math.max(starts, current.starts),
+                stopTimeout);
+    }
 }

@@ -2,8 +2,11 @@ package belt.operations.applications.project;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.Deadline;
+import belt.model.ContainerSpec;
 import belt.model.NodeState;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
@@ -16,6 +19,7 @@ import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Stops and starts deployed services without changing their definitions.
 public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergence, Reporter out) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
     /// Stops dependents before their dependencies, and waits until the containers have exited.
     ///
     /// @param timeout null for each service's grace period
@@ -64,6 +70,28 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
                                     + " stopped: a node is down")
                     .withDetail("the node stops its containers when it reconnects")
                     .withRemedy("belt node ls");
+        }
+    }
+
+    /// Stops a service if its signaled tasks exit within its grace period. The cluster would otherwise restart them, as after a reboot.
+    public static void keepStopped(
+            ClusterClient manager, ServiceSummary service, List<TaskSummary> signaled)
+            throws InterruptedException {
+        if (signaled.isEmpty() || service.schedule().isPresent()) {
+            return;
+        }
+        Duration grace =
+                Objects.requireNonNullElse(
+                        service.spec().container().stopGracePeriod(),
+                        ContainerSpec.DEFAULT_STOP_GRACE_PERIOD);
+        Set<String> ids = signaled.stream().map(TaskSummary::id).collect(Collectors.toSet());
+        Deadline.Condition exited =
+                () ->
+                        DeployedProject.tasks(manager, service)
+                                .noneMatch(task -> task.running() && ids.contains(task.id()));
+        if (Deadline.in(grace).await(POLL_INTERVAL, exited)) {
+            manager.services()
+                    .change(service.id(), spec -> spec.withRunState(spec.runState().stop(null)));
         }
     }
 
