@@ -34,10 +34,17 @@ final class GroupPlaces {
     /// The node of a group.
     ///
     /// @param elsewhere the numbers of the tasks that belong there, and can move
+    /// @param isNew whether no member runs there or has data there yet
     /// @param hasData whether the service that asked has its data there
     /// @param reason why that service belongs there
     /// @param volume one of the group's volumes that is claimed there; empty if there is none
-    record Home(int node, List<Long> elsewhere, boolean hasData, String reason, String volume) {}
+    record Home(
+            int node,
+            List<Long> elsewhere,
+            boolean isNew,
+            boolean hasData,
+            String reason,
+            String volume) {}
 
     GroupPlaces(NodeTable table, NodeUsage usage) {
         this.table = table;
@@ -152,6 +159,10 @@ final class GroupPlaces {
                     return new Home(
                             table.indexOf(id),
                             elsewhere,
+                            all.stream()
+                                    .noneMatch(each ->
+                                            host.key().equals(each.node())
+                                                    || host.key().equals(each.dataNode())),
                             own.dataNode() != null,
                             reason(all, spec, host),
                             volume);

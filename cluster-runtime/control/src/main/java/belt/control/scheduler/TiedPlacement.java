@@ -89,7 +89,7 @@ final class TiedPlacement {
                                         .map(NodeId::new)
                                         .orElse(null));
         GroupPlaces.Home home = first ? groups.findHome(view, spec, previous).orElse(null) : null;
-        if (home != null) {
+        if (home != null && !(home.isNew() && canRestartInPlace(view, task, previous))) {
             if (volumes.accepts(task, home.node())) {
                 return new Decision.Place(
                         home.node(),
@@ -123,6 +123,16 @@ final class TiedPlacement {
                 : new Decision.Anywhere();
     }
 
+    /// A node that would suit the group better is no reason to give up a container.
+    private boolean canRestartInPlace(View view, Task task, int node) {
+        Task before = volumes.predecessor(task);
+        return before != null
+                && isRestart(view, before)
+                && volumes.canStay(node)
+                && stays(view, task, before, node)
+                && (volumes.accepts(task, node) || groups.isReserving(before));
+    }
+
     /// A restart keeps its node, where its container is. An update keeps it only for a single replica.
     private boolean stays(View view, Task task, Task before, int node) {
         if (spec.schedule().isPresent()
@@ -139,13 +149,13 @@ final class TiedPlacement {
                                 && table.node(node).spec().availability() == Availability.ACTIVE));
     }
 
-    /// Whether the other members have to follow. Jobs and restarts move nothing else, even in a group that an older version has spread.
+    /// Whether the other members have to follow. They do not follow a job, or a task that joins them after a crash.
     private boolean gathers(View view, @Nullable Task before, GroupPlaces.Home home) {
         return !spec.job()
                 && (before == null
                         || !isRestart(view, before)
                         || (table.indexOf(before.nodeId()) != home.node()
-                                && (home.hasData() || !before.status().exited())));
+                                && (home.isNew() || home.hasData() || !before.status().exited())));
     }
 
     private boolean isRestart(View view, Task before) {

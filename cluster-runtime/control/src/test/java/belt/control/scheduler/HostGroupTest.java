@@ -14,6 +14,7 @@ import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.PrivatePort;
 import belt.model.Protocol;
+import belt.model.RestartCondition;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
@@ -210,5 +211,30 @@ class HostGroupTest {
         cluster.availability(node, Availability.ACTIVE);
         cluster.update(web, reserving(spec, 4));
         assertThat(commonNode(web)).isNotEqualTo(node);
+    }
+
+    @Test
+    void aCrashDoesNotSeparateAGroupWhoseNodeIsFull() {
+        ServiceId proxy = cluster.create(proxy());
+        ServiceId web = cluster.create(plain("web"));
+        ServiceId setup =
+                cluster.create(
+                        reserving(plain("setup"), 2)
+                                .changeTask(task ->
+                                        task.withRestart(
+                                                task.restart()
+                                                        .withCondition(
+                                                                RestartCondition.ON_FAILURE))));
+        NodeId node = commonNode(proxy, web, setup);
+        cluster.end(cluster.running(setup).getFirst(), TaskState.COMPLETE);
+        commonNode(
+                cluster.create(
+                        reserving(Specs.replicated("other", 1), 3)
+                                .withConstraints(List.of("node.id==" + node.value()))));
+
+        cluster.end(cluster.running(web).getFirst(), TaskState.COMPLETE);
+        assertThat(commonNode(proxy, web)).isEqualTo(node);
+        cluster.update(web, plain("web").restarted());
+        assertThat(commonNode(proxy, web)).isEqualTo(node);
     }
 }
