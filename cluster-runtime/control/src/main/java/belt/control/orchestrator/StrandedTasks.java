@@ -19,12 +19,14 @@ import belt.model.placement.HostGroups;
 import belt.model.route.ProxyLabels;
 import belt.model.state.GroupPolicy;
 import belt.store.Store;
+import belt.store.View;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which tasks stay on a node that is down: those that no other node could run. Their containers may well be healthy. A stranded task
 /// has no running replacement, and a task that was told to stop never becomes stranded, so clients never return to an outdated copy.
@@ -35,6 +37,7 @@ final class StrandedTasks {
     private final OrchestratorState state;
     private final Set<ServiceId> services = new HashSet<>();
     private final Map<ServiceId, Boolean> movable = new HashMap<>();
+    private @Nullable HostGroups groups;
 
     StrandedTasks(Store store, OrchestratorState state) {
         this.store = store;
@@ -101,14 +104,20 @@ final class StrandedTasks {
         }
         List<VolumeClaim> claims =
                 store.read(view ->
-                        new HostGroups(view.services().stream().map(Service::spec))
-                                .find(spec.name()).stream()
-                                        .flatMap(group -> group.volumes().stream())
-                                        .flatMap(volume -> view.claim(volume).stream())
-                                        .filter(claim -> !BindVolumes.isAbandoned(view, claim))
-                                        .toList());
+                        groups(view).find(spec.name()).stream()
+                                .flatMap(group -> group.volumes().stream())
+                                .flatMap(volume -> view.claim(volume).stream())
+                                .filter(claim -> !BindVolumes.isAbandoned(view, claim))
+                                .toList());
         return !claims.isEmpty()
                 && claims.stream().allMatch(claim -> claim.node().equals(node.id()));
+    }
+
+    private HostGroups groups(View view) {
+        if (groups == null) {
+            groups = new HostGroups(view.services().stream().map(Service::spec));
+        }
+        return groups;
     }
 
     private boolean isMovable(Service service) {
@@ -131,6 +140,7 @@ final class StrandedTasks {
     /// Drops what was computed from the nodes and specs of the previous round.
     void startRound() {
         movable.clear();
+        groups = null;
     }
 
     /// The services to reconcile again after a change of a node or claim.

@@ -3,6 +3,7 @@ package belt.model.placement;
 import belt.model.Dialect.Rule;
 import belt.model.ServiceSpec;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,13 @@ import java.util.stream.Stream;
 
 /// Finds the {@link HostGroup}s among services. Groups follow from the specs alone, so nothing is stored for them. Not thread-safe.
 public final class HostGroups {
-    private final Map<String, HostUse> services = new TreeMap<>();
+    private final Map<String, HostUse> services = new HashMap<>();
+    private final Map<String, List<HostUse>> byProject = new HashMap<>();
+    private final Map<String, List<HostUse>> byNetwork = new HashMap<>();
+
+    /// Only the services of {@link #projectsWithEngine}.
+    private final Map<String, List<HostUse>> proxiesByNetwork = new HashMap<>();
+
     private final Set<String> projectsWithEngine = new HashSet<>();
     private final Map<String, Optional<HostGroup>> found = new HashMap<>();
 
@@ -25,6 +32,25 @@ public final class HostGroups {
         services.values().stream()
                 .filter(each -> each.engine() && !isOneOff(each))
                 .forEach(each -> projectsWithEngine.add(each.project()));
+        services.values().stream().filter(each -> !isOneOff(each)).forEach(this::index);
+    }
+
+    private void index(HostUse service) {
+        byProject.computeIfAbsent(service.project(), _ -> new ArrayList<>()).add(service);
+        for (String network : service.networks()) {
+            byNetwork.computeIfAbsent(network, _ -> new ArrayList<>()).add(service);
+            if (projectsWithEngine.contains(service.project())) {
+                proxiesByNetwork.computeIfAbsent(network, _ -> new ArrayList<>()).add(service);
+            }
+        }
+    }
+
+    /// The services to which one can be tied, possibly with duplicates.
+    private List<HostUse> neighbours(HostUse service) {
+        var all = new ArrayList<>(byProject.getOrDefault(service.project(), List.of()));
+        var others = projectsWithEngine.contains(service.project()) ? byNetwork : proxiesByNetwork;
+        service.networks().forEach(network -> all.addAll(others.getOrDefault(network, List.of())));
+        return all;
     }
 
     /// A global service is on every host anyway.
@@ -59,8 +85,8 @@ public final class HostGroups {
         boolean sharesHost = false;
         while (!open.isEmpty()) {
             HostUse member = open.remove();
-            for (HostUse other : services.values()) {
-                if (isOneOff(other) || other.spec().name().equals(member.spec().name())) {
+            for (HostUse other : neighbours(member)) {
+                if (other.spec().name().equals(member.spec().name())) {
                     continue;
                 }
                 boolean tied = dependsOn(member, other) || dependsOn(other, member);
