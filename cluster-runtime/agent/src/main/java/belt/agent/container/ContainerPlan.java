@@ -79,12 +79,24 @@ record ContainerPlan(TaskWork work) {
     private Map<String, String> options(Place place, List<Place> all, boolean ingress) {
         if (!work.spec().dialect().has(Rule.DEFAULT_ROUTE_ON_ETH0)
                 || place.engine().ingress()
+                || (!ingress && expectsPeersOnEth0(work.spec().container()))
                 || all.stream().allMatch(each -> each.engine().internal())) {
             return Map.of();
         }
         return ingress
                 ? Map.of(NetworkPlugin.PREFIX, "eth1", NetworkPlugin.NO_GATEWAY, "true")
                 : Map.of(NetworkPlugin.PREFIX, "eth1");
+    }
+
+    /// A container that names `eth0` but may not configure it can only want its address, as with `CONSUL_BIND_INTERFACE=eth0`. Other
+    /// containers cannot reach the address of the interface that the engine adds.
+    private static boolean expectsPeersOnEth0(ContainerSpec spec) {
+        return !spec.privileged()
+                && spec.capabilityAdd().stream()
+                        .noneMatch(each -> each.matches("(?i)(CAP_)?(NET_ADMIN|ALL)"))
+                && Stream.of(spec.env(), spec.command(), spec.args())
+                        .flatMap(List::stream)
+                        .anyMatch(each -> each.contains("eth0"));
     }
 
     /// The task's attachments to cluster networks.

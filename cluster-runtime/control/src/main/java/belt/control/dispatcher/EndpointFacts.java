@@ -84,11 +84,28 @@ final class EndpointFacts {
                             plain(each),
                             task.serviceId(),
                             ingress ? List.of() : names, // nothing is resolved there
-                            fallback || serves(task, node),
+                            fallback
+                                    || serves(task, node)
+                                    || (!ingress && servesPeersEarly(task, node, view)),
                             tunnelKey(network, node),
                             topology.peer(node)));
         }
         return found;
+    }
+
+    /// The members of a quorum become healthy only after they have reached each other by their host names, which resolve to virtual
+    /// addresses. Routes and rolling updates still wait for the health check.
+    private static boolean servesPeersEarly(Task task, Node node, View view) {
+        return task.state() == TaskState.STARTING
+                && task.desired() == TaskState.RUNNING
+                && node.status().state() != NodeState.DOWN
+                && view.spec(task.serviceId(), task.specVersion())
+                        .filter(spec ->
+                                isHostnameAnAlias(spec)
+                                        && spec.replicas() == 1
+                                        && spec.update() == null
+                                        && !spec.hasRoutes())
+                        .isPresent();
     }
 
     private static boolean isProxy(Task task, View view) {

@@ -6,6 +6,7 @@ import belt.api.NetworkMessage;
 import belt.api.NetworkMessage.NetworkDelivery;
 import belt.api.NetworkMessage.NetworksApplied;
 import belt.control.Specs;
+import belt.model.Dialect;
 import belt.model.Location;
 import belt.model.NetworkSpec;
 import belt.model.Node;
@@ -14,8 +15,10 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.TaskStatus;
 import belt.overlay.table.NetworkTable;
 import belt.store.Action;
+import belt.store.SoftChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -361,5 +364,29 @@ class NetworkFeedTest extends FedNodes {
                         assertThat(node.table.endpoints("n-front"))
                                 .flatMap(NetworkMessage.Endpoint::names)
                                 .contains("peer-1", "peer-2"));
+    }
+
+    @Test
+    void peersReachAHostNameBeforeItsContainerIsHealthy() {
+        ServiceId member =
+                create(
+                        service("member", 1, 8080, "front")
+                                .withDialect(Dialect.COMPOSE)
+                                .changeContainer(container -> container.hostname("member1")));
+        cluster.alive.clear();
+        cluster.settle();
+        Task task = cluster.tasks(member).getFirst();
+        turn();
+        var starting =
+                new TaskStatus(
+                        TaskState.STARTING, cluster.clock.instant(), "", "", null, List.of());
+        cluster.store.soft(List.of(new SoftChange.TaskProgress(task.id(), starting)));
+        turn();
+
+        NetworkTable table = Objects.requireNonNull(told.get(task.nodeId())).table;
+        assertThat(table.endpoints("n-front"))
+                .extracting(NetworkMessage.Endpoint::serving)
+                .containsExactly(true);
+        assertThat(table.endpoints("n-ingress")).noneMatch(NetworkMessage.Endpoint::serving);
     }
 }

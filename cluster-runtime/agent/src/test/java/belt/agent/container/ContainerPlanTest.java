@@ -1,0 +1,41 @@
+package belt.agent.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.agent.container.ContainerNetworks.EngineSide;
+import belt.agent.testing.Specs;
+import belt.engine.plugin.NetworkPlugin;
+import belt.model.Dialect;
+import belt.model.NetworkAttachment;
+import belt.model.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ContainerPlanTest {
+    private static Map<String, String> endpointOptions(ServiceSpec spec) {
+        var place =
+                new ContainerPlan.Place(
+                        new NetworkAttachment("shop", List.of("10.61.0.5/24")),
+                        new EngineSide("shop", false, List.of("10.61.0.1"), false));
+        return new ContainerPlan(Specs.work("a", spec))
+                .container(spec.container(), List.of(), List.of(place))
+                .attachments()
+                .getFirst()
+                .options();
+    }
+
+    @Test
+    void theProjectNetworkStaysOnEth0ForAServiceThatBindsToIt() {
+        ServiceSpec plain = Specs.service().withDialect(Dialect.COMPOSE);
+        ServiceSpec binding =
+                plain.changeContainer(container -> container.env(List.of("INTERFACE=eth0")));
+        ServiceSpec router =
+                binding.changeContainer(
+                        container -> container.capabilityAdd(List.of("CAP_NET_ADMIN")));
+
+        assertThat(endpointOptions(plain)).containsKey(NetworkPlugin.PREFIX);
+        assertThat(endpointOptions(binding)).isEmpty();
+        assertThat(endpointOptions(router)).containsKey(NetworkPlugin.PREFIX);
+    }
+}
