@@ -125,4 +125,38 @@ class ComposeHostTest {
         assertThat(run.out.lines())
                 .containsExactlyInAnyOrder("api.v1", "api-v1", "_edge.", longName);
     }
+
+    @Test
+    void upRestartsASidecarWithTheOwnerOfItsNetwork() throws IOException {
+        String file =
+                """
+                services:
+                  vpn: {image: hello, environment: [REGION=north]}
+                  client: {image: hello, network_mode: 'service:vpn', depends_on: [vpn]}
+                """;
+        up(file);
+        List<String> before = api.tasks().list(Map.of()).stream().map(TaskSummary::id).toList();
+        up(file.replace("north", "south"));
+        assertThat(api.tasks().list(Map.of()))
+                .filteredOn(TaskSummary::running)
+                .extracting(TaskSummary::id)
+                .hasSize(2)
+                .doesNotContainAnyElementsOf(before);
+    }
+
+    @Test
+    void aStaticAddressThatIsInUseNeedsANewNetworkToChange() throws IOException {
+        String file =
+                """
+                networks: {default: {ipam: {config: [{subnet: 172.29.7.0/24}]}}}
+                services:
+                  resolver: {image: hello, networks: {default: {ipv4_address: 172.29.7.53}}}
+                  app: {image: hello, dns: [172.29.7.53]}
+                """;
+        up(file);
+        up(file);
+        Files.writeString(root.resolve("compose.yaml"), file.replace(".53", ".54"));
+        run.belt(2, "compose", "up", "-d");
+        assertThat(run.err).contains("shop_app refers to 172.29.7.54");
+    }
 }

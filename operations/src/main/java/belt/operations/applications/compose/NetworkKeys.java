@@ -69,6 +69,7 @@ record NetworkKeys(Compose compose, Map<String, LocatedService> services) {
         } else {
             service.keys().put("service:" + owner.get().name(), "network_mode");
             service.dependOn(owner.get().name());
+            service.keys().put(true, DependsOn.KEY, owner.get().name(), "restart");
         }
     }
 

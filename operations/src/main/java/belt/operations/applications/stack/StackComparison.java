@@ -3,12 +3,14 @@ package belt.operations.applications.stack;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.core.BeltException;
 import belt.model.Dialect.Rule;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.operations.workspace.plan.Phrase;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Compares the objects of a stack with those in the cluster.
 record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
@@ -91,9 +94,12 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
             differences.add("attachable: " + spec.attachable());
         }
         for (String service : wanted.services().keySet()) {
-            spec.staticAddresses(service).stream()
-                    .filter(address -> !before.staticAddresses(service).contains(address))
-                    .forEach(address -> differences.add(address + " for " + service));
+            for (String address : spec.staticAddresses(service)) {
+                if (!before.staticAddresses(service).contains(address)) {
+                    requireUnused(address, service, spec.name());
+                    differences.add(address + " for " + service);
+                }
+            }
         }
         if (spec.ipv6() && !before.ipv6()) {
             differences.add("enable_ipv6: true");
@@ -101,6 +107,19 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         return differences.isEmpty()
                 ? new StackStep.Keep("network", spec.name(), "")
                 : new NetworkStep.UnlikeNetwork(spec.name(), differences);
+    }
+
+    /// An address that the existing network has not reserved leads nowhere, or to another container.
+    private void requireUnused(String address, String owner, String network) {
+        Pattern use = Pattern.compile("(?<![0-9.])" + Pattern.quote(address) + "(?![0-9a-f])");
+        for (ServiceSpec user : wanted.services().values()) {
+            if (use.matcher(SpecCodec.SERVICE.toJson(user)).find()) {
+                throw new BeltException.InvalidInput(
+                        StackProblem.STATIC_ADDRESS,
+                        "%s refers to %s, but the existing network %s has not reserved that address for %s"
+                                .formatted(user.name(), address, network, owner));
+            }
+        }
     }
 
     /// {@link FileVersions} has compared the content.

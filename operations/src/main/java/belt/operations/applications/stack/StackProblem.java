@@ -23,6 +23,9 @@ public enum StackProblem implements ProblemCode {
     CANNOT_RESTORE(
             "stack.cannot-roll-back",
             "Fix the reported problem, or deploy the earlier version from its files"),
+    STATIC_ADDRESS(
+            "stack.address-not-reserved",
+            "Run belt compose down to remove the network, then deploy again"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or omit --with-registry-auth");
 
