@@ -9,13 +9,16 @@ import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
 import belt.model.ComposeContainer.Data;
+import belt.model.ComposeContainer.Variable;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.VolumeWriters;
+import belt.model.state.OpenAdoption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
@@ -43,6 +46,7 @@ class AdoptionTest {
     private final class Server implements AdoptionApi.Adoptions {
         final List<String> calls = new CopyOnWriteArrayList<>();
         final List<AdoptionRequest> requests = new CopyOnWriteArrayList<>();
+        volatile Runnable afterPrepare = () -> {};
         volatile Set<String> failing = Set.of();
         volatile List<ComposeContainer> containers =
                 List.of(
@@ -72,6 +76,7 @@ class AdoptionTest {
         @Override
         public void prepare(String project, AdoptionRequest request) {
             requests.add(request);
+            afterPrepare.run();
         }
 
         @Override
@@ -104,7 +109,10 @@ class AdoptionTest {
                 service + ":1",
                 "sha256:" + "1".repeat(64),
                 "running",
-                List.of(mounts));
+                List.of(mounts),
+                List.of(
+                        Variable.of(service, "PATH=/bin", true),
+                        Variable.of(service, "KEY=live", false)));
     }
 
     @BeforeEach
@@ -181,5 +189,51 @@ class AdoptionTest {
         assertThat(request.anonymous()).containsValue(ANONYMOUS);
         assertThat(cluster.api().services().require("shop_db").spec().claims().volumes())
                 .containsAll(request.anonymous().keySet());
+    }
+
+    @Test
+    void comparesTheCheckoutWithTheServer() throws IOException {
+        write(
+                PROJECT.replace("db: {", "db: {environment: [KEY=live, PATH=/bin], ")
+                        .replace("web: {", "web: {environment: [DEBUG=1], "));
+        server.containers = server.containers.stream().map(each -> each.withReplica(7)).toList();
+        assertThat(cluster.belt(UP + " --plan").out)
+                .contains("keeps /srv/shop/uploads", "web: changes the variables DEBUG, KEY;")
+                .doesNotContain("db: changes the variables", "is not replaced");
+
+        String scaled = PROJECT.replace("deploy: {", "deploy: {replicas: 2, ");
+        write(scaled);
+        assertThat(cluster.belt(10, UP).err).contains("would find volume shop_data empty");
+        write(scaled.replace("data: {}", "data: {x-belt: {claim: true, overlap: true}}"));
+        cluster.belt(UP + " --plan");
+
+        write(PROJECT.replace("name: shop", "name: clone").replace("./", "/srv/shop/"));
+        assertThat(cluster.belt(10, UP).err)
+                .contains("is writing to /srv/shop/uploads", "set name: shop");
+
+        write(PROJECT);
+        server.containers =
+                List.of(
+                        container("db", new Data(ANONYMOUS, "/cache", true)),
+                        container("db", new Data("b".repeat(64), "/cache", true)).withReplica(2));
+        assertThat(cluster.belt(10, UP).err).contains("has volume bbbb");
+    }
+
+    @Test
+    void doesNotStopTheOnlyContainersAfterOutsideChanges() throws IOException {
+        write(PROJECT);
+        server.afterPrepare = () -> cluster.api().resources().remove(OpenAdoption.KIND, "shop");
+        assertThat(cluster.belt(6, UP).err).contains("another command");
+        assertThat(server.calls).isEmpty();
+
+        server.afterPrepare = () -> {};
+        cluster.api().volumes().claims().forEach(cluster.api().volumes()::removeClaim);
+        cluster.belt(UP);
+        server.calls.clear();
+        var open =
+                new OpenAdoption(cluster.node("node1").id(), "killed", List.of(), List.of(), false);
+        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        assertThat(cluster.belt(10, "compose down").err).contains("were removed");
+        assertThat(server.calls).isEmpty();
     }
 }

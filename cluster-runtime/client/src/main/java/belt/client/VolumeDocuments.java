@@ -117,6 +117,13 @@ final class VolumeDocuments {
                                         each.text("Source"),
                                         each.text("Target"),
                                         each.flag("Writable")))
+                        .toList(),
+                json.objects("Environment").stream()
+                        .map(each ->
+                                new ComposeContainer.Variable(
+                                        each.text("Name"),
+                                        each.text("Fingerprint"),
+                                        each.flag("Inherited")))
                         .toList());
     }
 }

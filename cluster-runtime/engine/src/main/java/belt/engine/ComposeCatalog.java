@@ -52,8 +52,9 @@ public final class ComposeCatalog {
             if (labels.has(PREFIX + "service") && !labels.has("com.docker.swarm.task.id")) {
                 try {
                     JsonNode details = inspect(each.path("Id").asText());
-                    if (!inheritsLabels(details)) {
-                        found.add(container(details));
+                    JsonNode image = imageConfig(details);
+                    if (!inheritsLabels(details, image)) {
+                        found.add(container(details, image));
                     }
                 } catch (BeltException.NotFound _) {
                     // It was removed after it was listed.
@@ -65,14 +66,37 @@ public final class ComposeCatalog {
     }
 
     /// An image that Compose has built passes its project's labels on to any container.
-    private boolean inheritsLabels(JsonNode container) throws InterruptedException {
+    private static boolean inheritsLabels(JsonNode container, JsonNode image) {
         return !container.at("/Config/Labels").has(PREFIX + "config-hash")
-                && get("/images/" + container.path("Image").asText() + "/json")
-                        .at("/Config/Labels")
-                        .has(PROJECT);
+                && image.path("Labels").has(PROJECT);
     }
 
-    private static ComposeContainer container(JsonNode json) {
+    /// Empty if the image was removed by force.
+    private JsonNode imageConfig(JsonNode container) throws InterruptedException {
+        try {
+            return get("/images/" + container.path("Image").asText() + "/json").path("Config");
+        } catch (BeltException.NotFound _) {
+            return EngineApi.json().createObjectNode();
+        }
+    }
+
+    private static List<ComposeContainer.Variable> environment(JsonNode container, JsonNode image) {
+        var inherited = new ArrayList<JsonNode>();
+        image.path("Env").forEach(inherited::add);
+        var variables = new ArrayList<ComposeContainer.Variable>();
+        for (JsonNode entry : container.at("/Config/Env")) {
+            if (entry.asText().contains("=")) {
+                variables.add(
+                        ComposeContainer.Variable.of(
+                                container.path("Id").asText(),
+                                entry.asText(),
+                                inherited.contains(entry)));
+            }
+        }
+        return variables;
+    }
+
+    private static ComposeContainer container(JsonNode json, JsonNode image) {
         var mounts = new ArrayList<ComposeContainer.Data>();
         for (JsonNode mount : json.path("Mounts")) {
             String source =
@@ -102,7 +126,8 @@ public final class ComposeCatalog {
                                 && json.at("/State/Health/Status").asText().equals("unhealthy")
                         ? "unhealthy"
                         : json.at("/State/Status").asText(),
-                mounts);
+                mounts,
+                environment(json, image));
     }
 
     /// Uses the container's own signal and timeout.

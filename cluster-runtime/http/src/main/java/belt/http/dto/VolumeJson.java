@@ -136,6 +136,7 @@ public final class VolumeJson {
             o.text("ImageID", container.imageId());
             o.text("State", container.state());
             o.array("Mounts", container.mounts(), VolumeJson::writeMount);
+            o.array("Environment", container.environment(), VolumeJson::writeVariable);
         });
     }
 
@@ -144,6 +145,14 @@ public final class VolumeJson {
             o.text("Source", mount.source());
             o.text("Target", mount.target());
             o.flag("Writable", mount.writable());
+        });
+    }
+
+    private static void writeVariable(JsonWriter json, ComposeContainer.Variable variable) {
+        json.object(o -> {
+            o.text("Name", variable.name());
+            o.text("Fingerprint", variable.fingerprint());
+            o.flag("Inherited", variable.inherited());
         });
     }
 }

@@ -82,7 +82,7 @@ public final class Adopter {
     public void requireNothingToAdopt(StackPlan plan) throws InterruptedException {
         if (plan.services().anyMatch(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
                 && LiveStack.of(manager()).of(plan.stack()).services().isEmpty()
-                && ExistingProject.exists(manager(), plan.stack())) {
+                && ExistingProject.exists(manager(), plan.stack(), plan.services().toList(), out)) {
             throw new BeltException.Conflict(
                             StackProblem.OUTDATED,
                             "Docker Compose already has project " + plan.stack() + " on a node")
@@ -96,6 +96,9 @@ public final class Adopter {
         AdoptionClient node = apis.ofNode(adoption.project().node()).adoption(name);
         OpenAdoption open = begin(adoption);
         if (open.committed()) {
+            if (!adoption.project().containers().isEmpty()) {
+                throw superseded(name); // This plan was made before the commit.
+            }
             finish(name, node);
             plan.execute(run);
             return;
@@ -103,6 +106,7 @@ public final class Adopter {
         try {
             out.say("storing the images of " + name + " in the cluster");
             AdoptedImages images = AdoptedImages.store(adoption, manager(), node, stop);
+            requireOwn(name);
             node.prepare(adoption.request());
             claim(adoption);
             var steps = new ArrayList<>(plan.steps());
@@ -120,6 +124,7 @@ public final class Adopter {
                                         .filter(spec -> !spec.container().projectMounts().isEmpty())
                                         .forEach(node::recordFiles);
                                 stop.check();
+                                requireOwn(name);
                                 out.say(
                                         "stopping the containers of Docker Compose on "
                                                 + adoption.project().node().hostname());
@@ -293,6 +298,7 @@ public final class Adopter {
                                                         .ownedBy(owner)))
                         .orElseThrow();
         NodeSummary node = manager.nodes().require(open.nodeId());
+        ExistingProject.requireContainers(manager, name, node);
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
         // This also stops a deployment that is still running.
         manager.resources().remove(StackReleases.KIND, name);
@@ -301,7 +307,9 @@ public final class Adopter {
         for (NetworkSummary network : created.networks()) {
             retry(REMOVAL_TIMEOUT, () -> manager.networks().remove(network.id()));
         }
+        requireOwn(name);
         apis.ofNode(node).adoption(name).undo();
+        requireOwn(name);
         created.files().forEach(file -> manager.files().remove(file.kind(), file.id()));
         manager.volumes().claims().stream()
                 .filter(claim -> open.claims().contains(claim.volume()))
@@ -321,6 +329,13 @@ public final class Adopter {
                     throw e;
                 }
             }
+        }
+    }
+
+    /// Another command may have resumed or undone the adoption during a slow step.
+    private void requireOwn(String name) throws InterruptedException {
+        if (manager().resources().find(OpenAdoption.KIND, name).filter(this::isOwn).isEmpty()) {
+            throw superseded(name);
         }
     }
 

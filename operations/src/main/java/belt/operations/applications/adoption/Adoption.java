@@ -67,6 +67,15 @@ public record Adoption(
                                     each.name(),
                                     each.image(),
                                     ClusterImage.shortId(id)));
+            List<String> changed = each.changedVariables(service.container().env());
+            if (!changed.isEmpty()) {
+                lines.add(
+                        Phrase.of(
+                                "adopt.environment",
+                                "{0}: changes the variables {1}; compare your .env file with the one on the server",
+                                each.service(),
+                                String.join(", ", changed)));
+            }
             lines.addAll(mounts.add(each, service));
             stages.computeIfAbsent(depth(spec, service.name()), _ -> new ArrayList<>())
                     .add(each.id());

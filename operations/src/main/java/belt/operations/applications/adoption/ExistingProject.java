@@ -16,6 +16,7 @@ import belt.model.VolumeWriters;
 import belt.model.image.ImageName;
 import belt.model.state.OpenAdoption;
 import belt.operations.applications.bind.AdoptedBinds;
+import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PullPolicy;
@@ -24,7 +25,9 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,17 +75,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         List<ExistingProject> found =
                 all.stream().filter(each -> each.name().equals(name)).toList();
         if (found.isEmpty()) {
-            all.stream()
-                    .filter(other ->
-                            other.containers().stream()
-                                    .allMatch(each ->
-                                            spec.services()
-                                                    .containsKey(
-                                                            ServiceName.of(name, each.service()))))
-                    .forEach(other ->
-                            out.warnOnce(
-                                    "Docker Compose has a project %s with the same services on %s; to adopt it and its data, set name: %1$s in the Compose file"
-                                            .formatted(other.name(), other.node().hostname())));
+            all.forEach(other -> other.checkNamedDifferently(name, spec.services().values(), out));
             return Optional.empty();
         }
         // If the cluster has run the project, its data is newer than that of stopped containers.
@@ -101,9 +94,62 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Whether any node has containers of Docker Compose for this project.
-    public static boolean exists(ClusterClient manager, String name) {
-        return survey(manager, name, manager.nodes().list()).stream()
-                .anyMatch(each -> each.name().equals(name));
+    ///
+    /// @throws BeltException.Refused if it runs under another name and writes to the same paths
+    static boolean exists(
+            ClusterClient manager, String name, List<ServiceSpec> services, Reporter out) {
+        List<ExistingProject> all = survey(manager, name, manager.nodes().list());
+        if (all.stream().anyMatch(each -> each.name().equals(name))) {
+            return true;
+        }
+        all.forEach(other -> other.checkNamedDifferently(name, services, out));
+        return false;
+    }
+
+    /// The default name comes from the directory, so it often differs between the server and a checkout.
+    private void checkNamedDifferently(
+            String deployed, Collection<ServiceSpec> services, Reporter out) {
+        var counterparts = new LinkedHashMap<ComposeContainer, ServiceSpec>();
+        for (ComposeContainer each : containers) {
+            if (each.isActive() || !isActive()) {
+                String wanted = ServiceName.of(deployed, each.service());
+                Optional<ServiceSpec> service =
+                        services.stream().filter(spec -> spec.name().equals(wanted)).findFirst();
+                if (service.isEmpty()) {
+                    return;
+                }
+                counterparts.put(each, service.get());
+            }
+        }
+        String advice =
+                "Docker Compose has a project %s with the same services on %s; to adopt it and its data, set name: %1$s in the Compose file"
+                        .formatted(name, node.hostname());
+        counterparts.forEach((container, service) -> {
+            for (ComposeContainer.Data old : container.mounts()) {
+                if (container.isActive()
+                        && old.isBind()
+                        && old.writable()
+                        && writesTo(service, Path.of(old.source()))) {
+                    throw new BeltException.Refused(
+                                    ServiceProblem.FOREIGN_WRITER,
+                                    "service %s cannot start: container %s on %s is writing to %s"
+                                            .formatted(
+                                                    service.name(),
+                                                    container.name(),
+                                                    node.hostname(),
+                                                    old.source()))
+                            .withDetail(
+                                    advice
+                                            + ". To run both, use another path or make the mount read-only");
+                }
+            }
+        });
+        out.warnOnce(advice);
+    }
+
+    private static boolean writesTo(ServiceSpec service, Path path) {
+        return service.container().mounts().stream()
+                .anyMatch(mount -> mount.mayHoldData() && Path.of(mount.source()).equals(path));
     }
 
     private static boolean wasDeployed(ClusterClient manager, StackSpec spec) {
@@ -117,6 +163,20 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                                                 new ServiceVolumes(service).uses(volume)
                                                         || AnonymousVolumes.belongsTo(
                                                                 service.name(), volume)));
+    }
+
+    /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
+    static void requireContainers(ClusterClient manager, String name, NodeSummary node) {
+        NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
+        if (answer != null
+                && !byProject(answer).containsKey(name)
+                && !LiveStack.of(manager).of(name).services().isEmpty()) {
+            throw new BeltException.Refused(
+                            StackProblem.ADOPTION,
+                            "cannot return project %s to Docker Compose: its old containers on %s were removed"
+                                    .formatted(name, node.hostname()))
+                    .withRemedy("belt compose up -d");
+        }
     }
 
     private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node) {
@@ -217,7 +277,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         var adopted = new ArrayList<ComposeContainer>();
         for (ComposeContainer each : containers) {
             if (each.replica() > 0 && spec.services().containsKey(serviceOf(each))) {
-                adopted.add(each);
+                adopted.add(each.withReplica(rank(each)));
             } else if (each.replica() > 0 && inactive.contains(serviceOf(each))) {
                 throw refusal("the profile of its container " + each.name() + " is not enabled")
                         .withDetail(
@@ -232,6 +292,16 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             }
         }
         return new ExistingProject(name, node, adopted);
+    }
+
+    /// Scaling and rolling replacements leave gaps in the numbers of Docker Compose.
+    private long rank(ComposeContainer container) {
+        return containers.stream()
+                .filter(each -> each.service().equals(container.service()))
+                .mapToLong(ComposeContainer::replica)
+                .filter(number -> number > 0 && number <= container.replica())
+                .distinct()
+                .count();
     }
 
     /// The services that work now. If the project is stopped, those that are not meant to exit.

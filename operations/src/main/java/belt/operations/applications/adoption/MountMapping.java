@@ -48,15 +48,17 @@ final class MountMapping {
                                 .map(ComposeContainer.Data::target)
                                 .toList());
         var volumes = new ServiceVolumes(spec);
-        if (container.replica() > Math.max(1, volumes.maxTasks())) {
-            return List.of(
+        // The data of a surplus container must be visible to a replica that remains.
+        long slot = Math.clamp(volumes.maxTasks(), 1, container.replica());
+        claims.addAll(spec.claims(slot));
+        var lines = new ArrayList<Phrase>();
+        if (slot < container.replica()) {
+            lines.add(
                     Phrase.of(
                             "adopt.surplus",
                             "{0}: is not replaced, because the file has fewer replicas",
                             container.name()));
         }
-        claims.addAll(spec.claims(container.replica()));
-        var lines = new ArrayList<Phrase>();
         for (ComposeContainer.Data old : container.mounts()) {
             if (old.isBind() && Mount.isSystemPath(old.source())) {
                 continue;
@@ -70,9 +72,7 @@ final class MountMapping {
                             .findFirst()
                             .orElse(null);
             String source =
-                    mount == null
-                            ? ""
-                            : ClaimLabel.filled(mount.source(), spec.name(), container.replica());
+                    mount == null ? "" : ClaimLabel.filled(mount.source(), spec.name(), slot);
             String data =
                     old.isBind()
                             ? old.source()
@@ -83,10 +83,18 @@ final class MountMapping {
             if (mount != null && map(old, mount, source)) {
                 // Read-only and external volumes have no default claim, but only this node has
                 // their data.
-                if (mount.isNamedVolume()
-                        && mount.isLocalVolume()
-                        && !volumes.isGlobal()
-                        && (volumes.maxTasks() == 1 || mount.readOnly())) {
+                if (mount.isLocalVolume() && !volumes.isGlobal()) {
+                    if (volumes.maxTasks() > 1
+                            && !mount.readOnly()
+                            && !old.isBind()
+                            && !old.isAnonymous()
+                            && !volumes.lists(source)) {
+                        throw project.refusal(
+                                        "a replica of %s on another node would find %s empty"
+                                                .formatted(container.service(), data))
+                                .withDetail(
+                                        "set x-belt: {claim: true, overlap: true} on the volume to keep all replicas with the data");
+                    }
                     claims.add(source);
                 }
                 lines.add(
@@ -114,7 +122,7 @@ final class MountMapping {
                                                 container.service(),
                                                 source.isEmpty() ? "no data" : source))
                         .withDetail(
-                                "nothing was changed. Use the same Compose files and .env as on the server, and change the mounts after the adoption");
+                                "nothing was changed. Use the same Compose files, .env and --scale options as on the server, and change the mounts after the adoption");
             }
         }
         return lines;
