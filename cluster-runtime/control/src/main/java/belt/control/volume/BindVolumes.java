@@ -23,7 +23,7 @@ public final class BindVolumes {
         var group = new ArrayList<>(List.of(claim));
         for (int i = 0; i < group.size(); i++) {
             String volume = group.get(i).volume();
-            if (!isLostAndReplaceable(view, group.get(i))) {
+            if (!isLostAndReplaceable(view, group.get(i)) || !canBeRefilled(view, volume)) {
                 return false;
             }
             List<ServiceVolumes> users =
@@ -40,6 +40,14 @@ public final class BindVolumes {
             }
         }
         return true;
+    }
+
+    /// The node's report does not show that a mount has since become data, or was deployed from a checkout without the file.
+    private static boolean canBeRefilled(View view, String volume) {
+        return view.services().stream()
+                .flatMap(service -> service.spec().container().projectMounts().stream())
+                .filter(mount -> mount.source().equals(volume))
+                .noneMatch(mount -> mount.seedOnly() || mount.image().isEmpty());
     }
 
     private static boolean isLostAndReplaceable(View view, VolumeClaim claim) {

@@ -137,6 +137,21 @@ class VolumePlacementTest {
         assertThat(claim().orElseThrow().node().equals(home)).isNotEqualTo(unchanged);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBoundFileStaysIfItsServiceCannotShipItAgain(boolean seedOnly) {
+        var mount = new ProjectMount("data", seedOnly ? "seed" : "", seedOnly);
+        ServiceId web = services.create(spec("web", CLAIM));
+        NodeId home = places(web).getFirst();
+        services.create(
+                spec("other", CLAIM)
+                        .changeContainer(container -> container.projectMounts(List.of(mount))));
+        report(home, bind(false, true));
+        cluster.down(home);
+
+        assertThat(places(web)).containsExactly(home);
+    }
+
     @Test
     void aBoundFileStaysWithTheDataOfAnotherServiceThatMountsIt() {
         ServiceId web = services.create(spec("web", CLAIM));
