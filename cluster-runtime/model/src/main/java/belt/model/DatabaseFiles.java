@@ -26,6 +26,16 @@ public final class DatabaseFiles {
                     Set.of("influxd.bolt"),
                     Set.of(".minio.sys"),
                     Set.of("appendonly.aof.manifest"),
+                    Set.of("archive_status"), // a separate pg_wal
+                    Set.of("ib_logfile0"),
+                    Set.of("#innodb_redo"),
+                    Set.of("COCKROACHDB_VERSION"),
+                    Set.of("raft.db"), // Consul, Vault
+                    Set.of("write.lock"), // Lucene
+                    Set.of("flock.lock"), // VictoriaMetrics
+                    Set.of("meta.inf", "msgs"), // NATS JetStream
+                    Set.of("data", "meta", "wal"), // InfluxDB 1
+                    Set.of("service.properties", "seg0"), // Derby
                     Set.of("node.lock"), // Elasticsearch
                     Set.of("store_lock"), // Neo4j
                     Set.of("schema.DAT"), // RabbitMQ

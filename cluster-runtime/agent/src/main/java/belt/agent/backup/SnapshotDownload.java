@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.agent.bind.Shipped;
 import belt.model.ProjectMount;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
@@ -76,6 +77,7 @@ record SnapshotDownload(Restic restic) {
                         "snapshot " + snapshot.shortId() + " does not contain a volume");
             }
             new SqliteLogs(roots.getFirst()).apply();
+            Shipped.markRestored(snapshot.volume(), roots.getFirst());
             Files.move(roots.getFirst(), directory, StandardCopyOption.ATOMIC_MOVE);
         }
         Files.delete(target);

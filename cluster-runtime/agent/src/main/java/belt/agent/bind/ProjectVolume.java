@@ -9,8 +9,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 
@@ -37,7 +39,9 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
         Shipped stored = Shipped.read(data);
         Shipped last = stored.withHistory(stored.historyOf(mount.source()).withUser(mount));
         Shipped next;
-        if (mount.seedOnly() || last.outranks(mount, user)) {
+        if (mount.seedOnly() && stored.equals(Shipped.NONE)) {
+            next = first(mount, user, List.of());
+        } else if (mount.seedOnly() || last.outranks(mount, user)) {
             next = last;
         } else if (last.image().equals(Shipped.key(mount))) {
             next = last.startedBy(user, mount, last.entries());
@@ -49,6 +53,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
         if (!next.equals(stored)) {
             next.write(data);
         }
+        Files.deleteIfExists(data.resolve(Shipped.RESTORED));
     }
 
     /// Adopted content, and a restored backup of data that was seeded only once, have no known relation to the local files.
@@ -92,9 +97,10 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             unpack(mount, staging);
             staging.sync();
             NavigableMap<String, TreeEntry> before = applied(last);
-            ShipmentHistory history = last.historyOf(mount.source());
-            // A checkout that lacks the whole source has no image, and removes nothing.
-            Set<String> removable = mount.image().isEmpty() ? Set.of() : history.removableBy(mount);
+            ShipmentHistory history =
+                    protectCopies(mount, last.historyOf(mount.source()), staging.entries(), before);
+            Set<String> removable =
+                    mayRemove(mount, history) ? history.removableBy(mount) : Set.of();
             List<String> paths = paths(staging.entries());
             List<String> added = paths.stream().filter(path -> !before.containsKey(path)).toList();
             var unsettled = new HashSet<>(removable);
@@ -117,6 +123,41 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             return last.withHistory(history.withVersion(mount, paths, added))
                     .startedBy(user, mount, result.entries());
         }
+    }
+
+    /// Nothing is removed by a checkout that lacks the whole source, by one whose copy was ignored until now, or right after a restore.
+    private boolean mayRemove(ProjectMount mount, ShipmentHistory history) {
+        return !mount.image().isEmpty()
+                && !history.seedOnly()
+                && Files.notExists(data.resolve(Shipped.RESTORED));
+    }
+
+    /// A container's file that was copied into a checkout looks like a shipped one afterwards. Only an edit of that copy may replace it.
+    ///
+    /// @param before loses the files that a rollback or another checkout would replace, which makes them conflicts
+    private ShipmentHistory protectCopies(
+            ProjectMount mount,
+            ShipmentHistory history,
+            List<TreeEntry> staged,
+            Map<String, TreeEntry> before)
+            throws IOException {
+        var tree = new ConfinedTree(data);
+        var copies = new HashMap<>(history.copiedBack());
+        String checkout = ShipmentHistory.checkoutOf(mount);
+        boolean rollback = history.indexOf(Shipped.key(mount)) >= 0;
+        for (TreeEntry entry : staged) {
+            TreeEntry old = before.get(entry.path());
+            if (old != null && old.content().equals(entry.content())) {
+                continue;
+            }
+            String copiedTo = copies.remove(entry.path());
+            if (tree.content(entry.path()).equals(entry.content())) {
+                copies.put(entry.path(), checkout);
+            } else if (copiedTo != null && (rollback || !copiedTo.equals(checkout))) {
+                before.remove(entry.path());
+            }
+        }
+        return history.withCopiedBack(copies);
     }
 
     private static List<String> paths(List<TreeEntry> entries) {

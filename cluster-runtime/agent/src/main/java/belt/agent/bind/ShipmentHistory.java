@@ -7,19 +7,22 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Where the files of a volume came from, which decides what a version may remove. In each list, the most recent element is last.
 ///
 /// @param seedOnly see {@link BindStatus#seedOnly}
 /// @param versions in the order in which they were first applied
+/// @param copiedBack the files that a container wrote before a checkout shipped the same content, with that checkout
 public record ShipmentHistory(
         boolean seedOnly,
         List<Version> versions,
         List<Listing> listings,
-        List<BindStatus.User> users) {
+        List<BindStatus.User> users,
+        Map<String, String> copiedBack) {
     static final ShipmentHistory EMPTY =
-            new ShipmentHistory(false, List.of(), List.of(), List.of());
+            new ShipmentHistory(false, List.of(), List.of(), List.of(), Map.of());
 
     private static final int MAX_VERSIONS = 100;
     private static final int MAX_CHECKOUTS = 8;
@@ -63,6 +66,7 @@ public record ShipmentHistory(
         if (index >= 0 && mount.shipment() != null) {
             versions.stream().skip(index + 1L).forEach(later -> paths.addAll(later.added()));
         }
+        paths.removeAll(copiedBack.keySet());
         return paths;
     }
 
@@ -74,13 +78,13 @@ public record ShipmentHistory(
         }
         var known = new ArrayList<>(listings);
         known.removeIf(each -> each.isFrom(mount) || each.origin().equals(mount.origin()));
-        known.add(
-                new Listing(
-                        mount.shipment() == null ? "" : mount.shipment().checkout(),
-                        mount.origin(),
-                        List.copyOf(paths)));
+        known.add(new Listing(checkoutOf(mount), mount.origin(), List.copyOf(paths)));
         return new ShipmentHistory(
-                mount.seedOnly(), last(MAX_VERSIONS, applied), last(MAX_CHECKOUTS, known), users);
+                mount.seedOnly(),
+                last(MAX_VERSIONS, applied),
+                last(MAX_CHECKOUTS, known),
+                users,
+                copiedBack);
     }
 
     ShipmentHistory withUser(ProjectMount mount) {
@@ -98,10 +102,19 @@ public record ShipmentHistory(
                 each.origin().equals(user.origin())
                         && (each.project().isEmpty() || each.project().equals(user.project())));
         known.add(user);
-        return new ShipmentHistory(seedOnly, versions, listings, last(MAX_CHECKOUTS, known));
+        return new ShipmentHistory(
+                seedOnly, versions, listings, last(MAX_CHECKOUTS, known), copiedBack);
+    }
+
+    ShipmentHistory withCopiedBack(Map<String, String> other) {
+        return new ShipmentHistory(seedOnly, versions, listings, users, other);
     }
 
     static <T> List<T> last(int count, List<T> all) {
         return List.copyOf(all.subList(Math.max(0, all.size() - count), all.size()));
+    }
+
+    static String checkoutOf(ProjectMount mount) {
+        return mount.shipment() == null ? "" : mount.shipment().checkout();
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public record Shipped(
         long revision,
         @Nullable ShipmentHistory history) {
     static final String FILE = "shipped";
+    static final String RESTORED = "restored";
     static final Shipped NONE =
             new Shipped("", List.of(), List.of(), List.of(), "", false, 0, ShipmentHistory.EMPTY);
 
@@ -59,6 +61,16 @@ public record Shipped(
         }
     }
 
+    /// Prevents the next start from removing what a snapshot has brought back. Ignores a volume that does not replace a bind.
+    public static void markRestored(String volume, Path data) throws IOException {
+        if (volume.contains(ProjectMount.VOLUME_INFIX)
+                && !ProjectMount.isNodePath(volume)
+                && Files.exists(data.resolve(FILE))) {
+            Files.deleteIfExists(data.resolve(RESTORED));
+            Files.createFile(data.resolve(RESTORED));
+        }
+    }
+
     void write(Path data) throws IOException {
         AtomicFile.of(data.resolve(FILE)).write(CODEC.encode(this));
     }
@@ -75,7 +87,8 @@ public record Shipped(
                                         "",
                                         origin,
                                         entries.stream().map(TreeEntry::path).toList())),
-                        List.of(new BindStatus.User("", "", origin)));
+                        List.of(new BindStatus.User("", "", origin)),
+                        Map.of());
     }
 
     Optional<Started> findStart(FileUser user) {

@@ -34,7 +34,10 @@ record TreeUpdate(
         ProjectMount mount,
         Set<String> seeded) {
     private static final String REPLACED = "replaced";
-    private static final String REMOVED = "removed";
+    private static final String REMOVED = FileConflict.REMOVED;
+
+    /// So many removals may be the cleanup of a local copy of data.
+    private static final int REPORTED_REMOVALS = 10;
 
     private static final Duration KEEP_REMOVED = Duration.ofDays(30);
 
@@ -62,8 +65,12 @@ record TreeUpdate(
                 path -> wanted.containsKey(path) || !base.containsKey(path) || isData(path));
         wanted.keySet().removeIf(this::isData);
         List<FileConflict> conflicts = separateDatabases(base, wanted, removed, resuming);
+        int count = 0;
         for (String path : removed.descendingSet()) {
-            remove(base, path);
+            count += remove(base, path) ? 1 : 0;
+        }
+        if (count >= REPORTED_REMOVALS) {
+            conflicts.addFirst(new FileConflict(ProjectMount.CONTENT, REMOVED + "/" + now));
         }
         var changed = new HashSet<String>();
         for (TreeEntry entry : wanted.values()) {
@@ -135,10 +142,11 @@ record TreeUpdate(
         return conflicts;
     }
 
-    private void remove(Map<String, TreeEntry> base, String path) throws IOException {
+    /// @return whether a file was set aside
+    private boolean remove(Map<String, TreeEntry> base, String path) throws IOException {
         TreeEntry old = base.remove(path);
         if (old == null || !tree.content(path).equals(old.content())) {
-            return;
+            return false;
         }
         if (!old.isDirectory()) {
             setAside(path, REMOVED);
@@ -147,6 +155,7 @@ record TreeUpdate(
         } else {
             tree.delete(path);
         }
+        return !old.isDirectory();
     }
 
     private FileConflict keep(String path) {
@@ -181,8 +190,10 @@ record TreeUpdate(
             }
             return Optional.empty();
         }
-        boolean untouched =
-                current.equals(entry.content()) || (old != null && current.equals(old.content()));
+        boolean untouched = old != null && current.equals(old.content());
+        if (!untouched && current.equals(entry.content())) {
+            return Optional.empty(); // a container wrote it, and may still have it open
+        }
         if (!untouched
                 && !entry.isDirectory()
                 && old != null

@@ -433,4 +433,67 @@ class ProjectVolumeTest {
         start("web", first, false);
         assertThat(content.resolve("data/orders")).hasContent("written");
     }
+
+    @Test
+    void aContainersFileSurvivesARollbackAfterItWasCopiedIntoTheCheckout() throws Exception {
+        ProjectMount first = from("laptop", layers.add("", "/state=1"));
+        deploy("web", 1, first);
+        Files.writeString(content.resolve("state"), "written");
+        Path upload = Files.writeString(content.resolve("upload"), "written");
+        Object inode = Files.getAttribute(upload, "unix:ino");
+        deploy("web", 2, from("laptop", layers.add("", "/state=written", "/upload=written")));
+        deploy("web", 3, first);
+
+        assertThat(content.resolve("state")).hasContent("written");
+        assertThat(Files.getAttribute(upload, "unix:ino")).isEqualTo(inode);
+    }
+
+    @Test
+    void onlyTheCheckoutThatCopiedAContainersFileCanEditIt() throws Exception {
+        deploy("web", 1, from("laptop", layers.add("", "/a=1", "/b=1")));
+        Files.writeString(content.resolve("a"), "written");
+        Files.writeString(content.resolve("b"), "written");
+        deploy("web", 2, from("laptop", layers.add("", "/a=written", "/b=written")));
+        deploy("web", 3, from("laptop", layers.add("", "/a=edited", "/b=written")));
+        assertThat(content.resolve("a")).hasContent("edited");
+
+        deploy("web", 4, from("ci", layers.add("", "/a=edited", "/b=1")));
+        assertThat(content.resolve("b")).hasContent("written");
+    }
+
+    @Test
+    void theStartAfterARestoreRemovesNothing() throws Exception {
+        ProjectMount snapshot = from("laptop", layers.add("", "/code=1", "/photo=1"));
+        deploy("web", 1, snapshot);
+        Shipped.markRestored(snapshot.source(), data);
+        deploy("web", 2, from("laptop", layers.add("", "/code=2")));
+        deploy("web", 3, from("laptop", layers.add("")));
+
+        assertThat(content.toFile().list()).containsExactly("photo");
+    }
+
+    @Test
+    void shippingToASeededVolumeKeepsWhatWasDeletedLocallyMeanwhile() throws Exception {
+        start("web", layers.add("", "/photo=1"), true);
+        startAsFiles(layers.add("", "/new=1"));
+
+        assertThat(content.toFile().list()).containsExactlyInAnyOrder("new", "photo");
+    }
+
+    @Test
+    void dataWithoutARecordCountsAsSeededOnce() throws Exception {
+        Files.writeString(content, "adopted");
+        start("web", "", true);
+
+        assertThat(new BindStatuses().find("shop_bind-data-a", data).orElseThrow().seedOnly())
+                .isTrue();
+    }
+
+    @Test
+    void reportsTheRemovalOfManyFiles() throws Exception {
+        start("web", layers.add(" /a= /b= /c= /d= /e= /f= /g= /h= /i= /j=".split(" ")), false);
+        start("web", layers.add(""), false);
+
+        assertThat(ConflictFile.read(data)).singleElement().matches(FileConflict::isRemoval);
+    }
 }

@@ -88,6 +88,12 @@ public final class BindConflicts {
             String path =
                     Path.of(".").resolve(source)
                             + conflict.path().replaceFirst("^" + ProjectMount.CONTENT, "");
+            if (conflict.isRemoval()) {
+                lines.add(
+                        "the files that were deleted from %s are also gone from the containers. They remain for 30 days in %s in volume %s"
+                                .formatted(path, conflict.copy(), volume.name()));
+                continue;
+            }
             lines.add(
                     conflict.kept()
                             ? path + " was not updated, because a container has changed it"
