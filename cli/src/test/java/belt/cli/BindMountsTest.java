@@ -8,6 +8,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;
+import belt.model.BindStatus;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
 import belt.model.Mount;
@@ -205,6 +206,47 @@ class BindMountsTest {
                                     .projectMounts())
                     .flatExtracting(ProjectMount::dataPaths)
                     .containsExactly("content/orders.json");
+        }
+    }
+
+    @Test
+    void aRollbackUnderTheFormerNameDoesNotShareTheDataOfARenamedProject() throws Exception {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "services: {db: {image: hello, volumes: ['./data:/data']}}");
+        var held = new AtomicReference<>(NodeVolumes.NONE);
+        try (ServedWorld world =
+                ServedWorld.in(
+                        folder,
+                        1,
+                        TestCluster.builder().machines(machine -> machine.holding(held::get)))) {
+            BeltRun run = world.run();
+            run.belt(0, "compose", "up", "-d", "-y", "-p", "shop");
+            var status =
+                    new BindStatus(
+                            false,
+                            false,
+                            false,
+                            List.of(new BindStatus.User("", "", folder.toString())));
+            held.set(
+                    new NodeVolumes(
+                            List.of(
+                                    new LocalVolume(
+                                            "shop_bind-data-data",
+                                            false,
+                                            VolumeIdentity.create(),
+                                            false,
+                                            List.of(),
+                                            status)),
+                            List.of()));
+            ClusterClient api = world.served().nodes().api();
+            api.volumes().survey(List.of(api.nodes().list().getFirst().id()));
+            run.belt(0, "compose", "down", "-y", "-p", "shop");
+            Files.delete(folder.resolve("data")); // this node cannot store an upload
+            run.belt(0, "compose", "up", "-d", "-y", "-p", "store");
+
+            run.belt(6, "stack", "rollback", "-y", "shop");
+            assertThat(run.err).contains("shop_bind-data-data, which project store now uses");
         }
     }
 }

@@ -12,6 +12,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.operations.applications.bind.Format1Binds;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
@@ -64,11 +65,12 @@ final class Apply implements Command {
                 new PlanCheck(
                         plan, command.map(Spec::name).orElse(""), call.argument(0), call.out());
         boolean inOneRun = !call.planning() && command.filter(Spec::executesItsPlan).isPresent();
-        return ScopedValue.where(PlanReview.FORMAT, plan.format())
-                .call(() ->
-                        inOneRun
-                                ? applyInOneRun(call, check, inputs)
-                                : checkThenRun(call, check, inputs));
+        ScopedValue.Carrier scope = ScopedValue.where(PlanReview.FORMAT, plan.format());
+        if (plan.format() == 1) {
+            scope = scope.where(Format1Binds.CURRENT, new Format1Binds(plan.lines()));
+        }
+        return scope.call(() ->
+                inOneRun ? applyInOneRun(call, check, inputs) : checkThenRun(call, check, inputs));
     }
 
     /// The command plans once, and the steps that pass the check are the ones that it executes.

@@ -258,7 +258,10 @@ final class ContainerSpecJson {
 
     private static Shipment shipment(Fields shipment) {
         return new Shipment(
-                shipment.text("ID"), shipment.text("Project"), shipment.text("Checkout"));
+                shipment.text("ID"),
+                shipment.text("Project"),
+                shipment.text("Checkout"),
+                shipment.text("Fingerprint"));
     }
 
     private static void projectMount(JsonWriter out, ProjectMount files) {
@@ -277,6 +280,7 @@ final class ContainerSpecJson {
                             members.text("ID", shipment.id());
                             members.text("Project", shipment.project());
                             members.text("Checkout", shipment.checkout());
+                            members.textIfAny("Fingerprint", shipment.fingerprint());
                         });
             }
         });

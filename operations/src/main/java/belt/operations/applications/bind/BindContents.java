@@ -34,6 +34,7 @@ final class BindContents {
     private final Map<Path, ProjectMount> mounts = new HashMap<>();
     private final List<BindPlan.Source> sources = new ArrayList<>();
     private final Set<Path> missing = new TreeSet<>();
+    private final boolean format1 = Format1Binds.find().isPresent();
 
     BindContents(
             Shipment shipment,
@@ -146,10 +147,53 @@ final class BindContents {
                         .orElseGet(() ->
                                 exists(volume)
                                         ? wasSeededOnce(volume)
-                                        : LocalFiles.isDatabase(root));
+                                        : startsAsData(root, volume));
         ProjectMount mount = once ? seed(bind, root, volume) : merge(bind, root, volume);
         warnAboutOtherOrigin(bind, root, volume);
         return mount;
+    }
+
+    /// A journal that is mounted beside its database belongs to it, even while both are empty.
+    private boolean startsAsData(Path root, String volume) {
+        if (format1) {
+            return ProjectMount.isDataVolume(volume);
+        }
+        Path main = Path.of(DatabaseFiles.mainFile(root.toString()));
+        return LocalFiles.isDatabase(root) || (!main.equals(root) && Files.isRegularFile(main));
+    }
+
+    /// Version 0.3.0 kept the origin of a version that another checkout had shipped.
+    private String origin(Bind bind, Optional<ProjectMount> same) {
+        return same.filter(_ -> format1)
+                .map(ProjectMount::origin)
+                .orElse(bind.project().toString());
+    }
+
+    /// Newer nodes report a status for each volume that they have filled.
+    private boolean isOnOlderNode(String volume) {
+        return state.populated().contains(volume) && state.findStatus(volume).isEmpty();
+    }
+
+    /// An older node removes whatever a version lacks. Version 0.3.0 never asked it to update a data volume.
+    private void requireSafeMerge(Bind bind, Path root, String volume) {
+        if (isOnOlderNode(volume)
+                && ProjectMount.isDataVolume(volume)
+                && bind.declared() == null
+                && Files.isDirectory(root)
+                && state.deployed(volume)
+                        .anyMatch(each -> !each.image().isEmpty() && !isFromHere(bind, each))) {
+            throw bind.invalid(
+                            BindProblem.OLD_NODE,
+                            root,
+                            "was deployed from another checkout, and its node would remove the files that this one lacks")
+                    .withRemedy("belt upgrade");
+        }
+    }
+
+    private boolean isFromHere(Bind bind, ProjectMount deployed) {
+        return deployed.shipment() == null
+                ? deployed.origin().equals(bind.project().toString())
+                : deployed.shipment().checkout().equals(shipment.checkout());
     }
 
     private boolean exists(String volume) {
@@ -169,12 +213,9 @@ final class BindContents {
 
     /// An empty directory is a change only in the checkout that shipped files from it.
     private boolean lacks(Bind bind, Path root, ProjectMount deployed) {
-        boolean sameCheckout =
-                deployed.shipment() == null
-                        ? deployed.origin().equals(bind.project().toString())
-                        : deployed.shipment().checkout().equals(shipment.checkout());
+
         return isMissing(root)
-                || (!sameCheckout && LocalFiles.isEmptyDirectory(root))
+                || (!isFromHere(bind, deployed) && LocalFiles.isEmptyInGit(root))
                 || (deployed.image().isEmpty() && LocalFiles.isPlaceholder(root));
     }
 
@@ -241,7 +282,9 @@ final class BindContents {
                         root,
                         false,
                         each ->
-                                replacing.stream().anyMatch(inner -> inner.startsWith(each))
+                                format1
+                                                || replacing.stream()
+                                                        .anyMatch(inner -> inner.startsWith(each))
                                         ? Treatment.INCLUDE
                                         : treatment(root, each, volume, declared.contains(each)));
         List<Path> seeds =
@@ -249,15 +292,28 @@ final class BindContents {
                         .distinct()
                         .sorted()
                         .toList();
-        List<String> data = inVolume(root, seeds);
+        // Excluding a path does not delete it, so the node must leave its files alone.
+        Stream<Path> excluded =
+                binds.stream()
+                        .flatMap(each -> each.excluded().stream())
+                        .filter(each -> each.startsWith(root) && !each.equals(root));
+        List<String> data =
+                inVolume(
+                        root, Stream.concat(seeds.stream(), excluded).distinct().sorted().toList());
+        Optional<ProjectMount> untouched =
+                findUntouched(volume, image).filter(each -> each.dataPaths().containsAll(data));
         Optional<ProjectMount> unchanged =
-                findUnchanged(volume, image)
+                untouched
+                        .or(() -> findUnchanged(volume, image))
                         .filter(each -> each.dataPaths().containsAll(data))
                         .or(() ->
                                 findOlderVersion(bind, root, volume, image)
                                         .filter(each ->
                                                 each.dataPaths().equals(inVolume(root, declared))));
-        String version = unchanged.map(ProjectMount::image).orElse(image.reference());
+        if (unchanged.isEmpty()) {
+            requireSafeMerge(bind, root, volume);
+        }
+        String version = unchanged.map(ProjectMount::image).orElseGet(image::reference);
         sources.add(
                 new BindPlan.Source(
                         path,
@@ -270,7 +326,7 @@ final class BindContents {
                                                 + replacing.stream()
                                                         .map(bind::relative)
                                                         .collect(Collectors.joining(", "))),
-                        upload(image, version)));
+                        untouched.isPresent() ? null : upload(image, version)));
         seeds.forEach(each ->
                 sources.add(
                         new BindPlan.Source(
@@ -279,10 +335,10 @@ final class BindContents {
                 volume,
                 version,
                 false,
-                bind.project().toString(),
+                origin(bind, unchanged),
                 unchanged.map(ProjectMount::dataPaths).orElse(data),
                 files,
-                shipment);
+                format1 ? null : shipment.withFingerprint(image.fingerprint()));
     }
 
     /// A mount that leaves the volume's content as it is.
@@ -290,7 +346,7 @@ final class BindContents {
         // Version 0.3.0 marked this case as a seed, and older nodes still need that for a volume
         // with files.
         return state.findDeployed(volume)
-                .filter(ProjectMount::seedOnly)
+                .filter(each -> each.seedOnly() || format1 || isOnOlderNode(volume))
                 .orElse(
                         new ProjectMount(
                                         volume,
@@ -331,6 +387,18 @@ final class BindContents {
                 ? findUnchanged(volume, reader.read(bind, root, false))
                         .filter(each -> state.hasImage().test(each.image()))
                 : Optional.empty();
+    }
+
+    /// The deployed version, if no file has been touched since. This avoids reading a large source.
+    private Optional<ProjectMount> findUntouched(String volume, BindImage image) {
+        String fingerprint = image.fingerprint();
+        return state.deployed(volume)
+                .filter(each ->
+                        !fingerprint.isEmpty()
+                                && each.shipment() != null
+                                && each.shipment().fingerprint().equals(fingerprint))
+                .filter(each -> state.hasImage().test(each.image()))
+                .findFirst();
     }
 
     /// The deployed version that has these files, preferably with the same owners and modes.
@@ -419,7 +487,7 @@ final class BindContents {
             sources.add(new BindPlan.Source(path, description + ", seeded once", seed));
             image = seed.reference();
         }
-        return new ProjectMount(volume, image, true, bind.project().toString())
+        return new ProjectMount(volume, image, true, origin(bind, state.findDeployed(volume)))
                 .withShipment(shipment);
     }
 }

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// The files of a bind as a cluster image with one layer. Its digest depends on names, content, modes and owners, but not on times.
 /// Its tag begins with a second digest, which leaves out the owner and umask of the {@link Checkout}, and the paths that are seeded once.
@@ -30,33 +31,48 @@ public final class BindImage {
     private final Bind bind;
     private final Path root;
     private final SourceTree tree;
-    private final Layer layer;
-    private final ClusterImage image;
+    private final String stack;
+    private @Nullable Layer layer;
+    private @Nullable ClusterImage image;
 
     private record Layer(String digest, String contentDigest, long sizeBytes) {}
 
-    /// Reads all files once.
     BindImage(String stack, Bind bind, Path root, SourceTree tree) {
+        this.stack = stack;
         this.bind = bind;
         this.root = root;
         this.tree = tree;
-        try {
-            layer = writeLayer(OutputStream.nullOutputStream(), true);
-        } catch (IOException e) {
-            throw bind.invalid(
-                    BindProblem.UNREADABLE, root, "cannot be read: " + FileFailure.reason(e));
-        }
-        String digest = Sha256.ofBytes(config());
-        image =
-                new ClusterImage(
-                        "files/" + Sha256.ofText(stack + bind.relative(root)).substring(0, 12),
-                        portableDigest().substring(0, PORTABLE_DIGITS)
-                                + digest.substring(PORTABLE_DIGITS, ClusterImage.BUILD_TAG_DIGITS),
-                        "sha256:" + digest);
     }
 
+    /// The first call reads all files.
     public ClusterImage image() {
+        if (image == null) {
+            String digest = Sha256.ofBytes(config());
+            image =
+                    new ClusterImage(
+                            "files/" + Sha256.ofText(stack + bind.relative(root)).substring(0, 12),
+                            portableDigest().substring(0, PORTABLE_DIGITS)
+                                    + digest.substring(
+                                            PORTABLE_DIGITS, ClusterImage.BUILD_TAG_DIGITS),
+                            "sha256:" + digest);
+        }
         return image;
+    }
+
+    private Layer layer() {
+        if (layer == null) {
+            try {
+                layer = writeLayer(OutputStream.nullOutputStream(), true);
+            } catch (IOException e) {
+                throw bind.invalid(
+                        BindProblem.UNREADABLE, root, "cannot be read: " + FileFailure.reason(e));
+            }
+        }
+        return layer;
+    }
+
+    String fingerprint() {
+        return tree.fingerprint();
     }
 
     Set<Path> seeds() {
@@ -64,7 +80,7 @@ public final class BindImage {
     }
 
     String reference() {
-        return image.name() + "@" + image.digest();
+        return image().name() + "@" + image().digest();
     }
 
     /// Whether a deployed version has these files. In the directory that shipped it, any new owner or mode is deliberate.
@@ -74,18 +90,19 @@ public final class BindImage {
                         || !deployed.dataPaths().isEmpty()
                         || (bind.mount().readOnly() && LocalFiles.isPlaceholder(root));
         return ClusterImage.find(deployed.image())
-                .filter(other -> other.repository().equals(image.repository()))
+                .filter(other -> other.repository().equals(image().repository()))
                 .filter(other ->
-                        other.digest().equals(image.digest())
+                        other.digest().equals(image().digest())
                                 || (portable
                                         && other.tag()
-                                                .regionMatches(0, image.tag(), 0, PORTABLE_DIGITS)))
+                                                .regionMatches(
+                                                        0, image().tag(), 0, PORTABLE_DIGITS)))
                 .isPresent();
     }
 
     private String portableDigest() {
         Checkout checkout = Checkout.of(bind.project());
-        var text = new StringJoiner("\0").add(layer.contentDigest());
+        var text = new StringJoiner("\0").add(layer().contentDigest());
         tree.entries()
                 .forEach((path, entry) -> {
                     if (!tree.isInSeed(path)) {
@@ -108,9 +125,9 @@ public final class BindImage {
         tar.file("config.json", config());
         tar.file(
                 "layer.tar",
-                layer.sizeBytes(),
+                layer().sizeBytes(),
                 content -> {
-                    if (!writeLayer(content, false).digest().equals(layer.digest())) {
+                    if (!writeLayer(content, false).digest().equals(layer().digest())) {
                         throw changed(root);
                     }
                 });
@@ -123,7 +140,7 @@ public final class BindImage {
 
     private byte[] config() {
         return "{\"architecture\":\"any\",\"os\":\"linux\",\"rootfs\":{\"type\":\"layers\",\"diff_ids\":[\"sha256:%s\"]}}"
-                .formatted(layer.digest())
+                .formatted(layer().digest())
                 .getBytes(StandardCharsets.UTF_8);
     }
 

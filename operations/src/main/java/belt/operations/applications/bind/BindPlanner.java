@@ -179,6 +179,7 @@ final class BindPlanner {
         if (bind.declared() == BindKind.FILES && Files.notExists(source)) {
             throw bind.invalid(BindProblem.MISSING, source, "does not exist");
         }
+        layout.findEnclosing(source).ifPresent(root -> requireIncluded(bind, root));
         var mounts = new ArrayList<Mount>();
         mounts.add(
                 layout.findEnclosing(source)
@@ -193,6 +194,18 @@ final class BindPlanner {
                 .filter(root -> contents.hiddenIn(bind).noneMatch(root::startsWith))
                 .forEach(root -> mounts.add(volume(bind, root, root)));
         replace(bind, mounts);
+    }
+
+    /// A nested source has no upload of its own, so excluding it would mount an empty directory.
+    private void requireIncluded(Bind bind, Path root) {
+        if (shipped.stream()
+                .flatMap(each -> each.excluded().stream())
+                .anyMatch(path -> bind.source().startsWith(path) && !root.startsWith(path))) {
+            throw bind.invalid(
+                    BindProblem.EXCLUDED,
+                    bind.source(),
+                    "is excluded from " + bind.relative(root) + ", whose volume provides it");
+        }
     }
 
     private Mount volume(Bind bind, Path root, Path path) {

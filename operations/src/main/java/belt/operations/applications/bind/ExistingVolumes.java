@@ -48,6 +48,7 @@ record ExistingVolumes(
         List<BindVolume> others =
                 all.stream()
                         .filter(volume -> own.stream().noneMatch(root(volume)::startsWith))
+                        .filter(volume -> !runsWithout(volume))
                         .toList();
         for (BindVolume volume : others) {
             boolean only =
@@ -72,7 +73,18 @@ record ExistingVolumes(
                         notices.accept(
                                 "%s gets a new volume, without the data in %s. If this project is %s, deploy it under that name"
                                         .formatted(path(volume), volume.name(), volume.stack())));
-        return found;
+        return Format1Binds.find()
+                .map(saved -> saved.addTo(found, project, directory()))
+                .orElse(found);
+    }
+
+    /// Whether the project already has these paths as read-only files, and is therefore not the volume's renamed owner.
+    private boolean runsWithout(BindVolume volume) {
+        return binds.stream()
+                .filter(bind -> bind.overlaps(root(volume)))
+                .allMatch(bind ->
+                        state.findDeployed(bind.service(), bind.relative(bind.source()))
+                                .isPresent());
     }
 
     private boolean isOwn(BindVolume volume) {

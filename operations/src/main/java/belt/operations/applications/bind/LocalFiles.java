@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Inspects the sources of binds on the operator's machine. A path that cannot be read has none of these properties.
@@ -25,6 +27,13 @@ final class LocalFiles {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /// Whether a directory is empty except for a file that makes Git keep it.
+    static boolean isEmptyInGit(Path path) {
+        String[] names = path.toFile().list();
+        return names != null
+                && Set.of(".gitkeep", ".keep", ".gitignore").containsAll(List.of(names));
     }
 
     /// Whether a directory is as a deployment creates it in place of a missing source.

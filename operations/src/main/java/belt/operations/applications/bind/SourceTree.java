@@ -2,16 +2,20 @@ package belt.operations.applications.bind;
 
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.Sha256;
 import belt.core.tar.TarEntry;
 import belt.model.ProjectMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +36,9 @@ final class SourceTree {
         SEEDED
     }
 
+    /// A smaller source is always compared by content.
+    private static final long LARGE_BYTES = 16 << 20;
+
     private final Bind bind;
     private final Path root;
     private final Set<Path> covered;
@@ -41,6 +48,8 @@ final class SourceTree {
     private final Set<Path> mountPoints = new HashSet<>();
     private final Function<Path, Treatment> treatment;
     private final Set<Path> seeds = new TreeSet<>();
+    private final MessageDigest metadata = Sha256.algorithm();
+    private final String fingerprint;
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
@@ -62,6 +71,26 @@ final class SourceTree {
             visit(root);
         }
         covered.stream().filter(path -> path.startsWith(root)).forEach(this::addMountPoint);
+        fingerprint = computeFingerprint();
+    }
+
+    /// Changes whenever a file outside the seeds may have changed. Empty for a small source.
+    String fingerprint() {
+        return fingerprint;
+    }
+
+    private String computeFingerprint() {
+        if (entries.values().stream().mapToLong(TarEntry::sizeBytes).sum() < LARGE_BYTES) {
+            return "";
+        }
+        entries.forEach(this::addMetadata);
+        return HexFormat.of().formatHex(metadata.digest());
+    }
+
+    private void addMetadata(Path path, Object value) {
+        if (!isInSeed(path)) {
+            metadata.update((value + "\0").getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /// By local path, parents first.
@@ -91,7 +120,10 @@ final class SourceTree {
         try {
             Path real = path.equals(root) ? resolveRoot() : path;
             Map<String, Object> stat =
-                    Files.readAttributes(real, "unix:mode,uid,gid,size", LinkOption.NOFOLLOW_LINKS);
+                    Files.readAttributes(
+                            real,
+                            "unix:mode,uid,gid,size,ino,ctime,lastModifiedTime",
+                            LinkOption.NOFOLLOW_LINKS);
             int mode = (int) stat.getOrDefault("mode", 0);
             TarEntry.Type type =
                     switch (mode & 0170000) {
@@ -120,9 +152,13 @@ final class SourceTree {
                             type == TarEntry.Type.SYMBOLIC_LINK ? linkTarget(path) : "",
                             (int) stat.getOrDefault("uid", 0),
                             (int) stat.getOrDefault("gid", 0)));
-            if (type == TarEntry.Type.DIRECTORY) {
+            if (type == TarEntry.Type.FILE) {
+                addMetadata(path, new TreeMap<>(stat));
+            } else if (type == TarEntry.Type.DIRECTORY) {
                 try (Stream<Path> children = Files.list(path)) {
-                    children.filter(child -> !covered.contains(child)).forEach(this::visitChild);
+                    children.filter(child -> !covered.contains(child))
+                            .sorted()
+                            .forEach(this::visitChild);
                 }
             }
         } catch (IOException | UncheckedIOException e) {

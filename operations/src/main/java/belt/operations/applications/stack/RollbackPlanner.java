@@ -15,6 +15,7 @@ import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
+import belt.operations.applications.bind.BindProblem;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceOutcome;
@@ -181,6 +182,26 @@ public final class RollbackPlanner {
                         .orElse(spec));
     }
 
+    /// After a rename, the volumes of the former name's releases belong to the new project.
+    private void requireOwnBinds(ServiceSpec spec) {
+        for (ServiceSummary other : live.services()) {
+            for (ProjectMount mount : other.spec().container().projectMounts()) {
+                if (mount.shipment() != null
+                        && !mount.shipment().project().equals(stack)
+                        && spec.container().projectMounts().stream()
+                                .anyMatch(own -> own.source().equals(mount.source()))) {
+                    throw new BeltException.Conflict(
+                            BindProblem.IN_USE,
+                            "%s would mount volume %s, which project %s now uses"
+                                    .formatted(
+                                            spec.name(),
+                                            mount.source(),
+                                            mount.shipment().project()));
+                }
+            }
+        }
+    }
+
     private static Stream<ProjectMount> sharedFiles(ServiceSpec spec) {
         return spec.container().projectMounts().stream()
                 .filter(mount ->
@@ -199,6 +220,7 @@ public final class RollbackPlanner {
                                 .orElse(spec));
             }
         }
+        services.values().forEach(this::requireOwnBinds);
         // After compose down, the backups return with the services.
         stored.savedSpecs()
                 .filter(spec ->

@@ -443,4 +443,99 @@ class BindPlanTest {
         checkOut("shop", 0, umask);
         assertThat(plan(mounts).services().values()).doesNotContainAnyElementsOf(deployed.values());
     }
+
+    @Test
+    void excludingAPathDoesNotDeleteIt() throws IOException {
+        write("uploads/photo", "x");
+        deployed(plan(".:/app"), true);
+        String mount = "{type: bind, source: ., target: /app, x-belt: {exclude: [uploads]}}";
+
+        assertThat(shipped(plan(mount)).getFirst().dataPaths()).containsExactly("content/uploads");
+        assertThatThrownBy(() -> plan(mount, "./uploads/photo:/photo:ro"))
+                .hasMessageContaining("./uploads/photo is excluded");
+    }
+
+    @Test
+    void aJournalThatIsMountedAloneIsNeverUpdated() throws IOException {
+        write("state", "");
+        write("state-wal", "");
+
+        assertThat(shipped(plan("./state:/state, ./state-wal:/state-wal")).getLast().seedOnly())
+                .isTrue();
+    }
+
+    @Test
+    void aCloneWithoutIgnoredFilesKeepsAReadOnlyDirectory() throws IOException {
+        write("certs/key", "x");
+        BindPlan first = plan("./certs:/certs:ro");
+        deployed(first, true);
+        project = temporary.resolve("ci");
+        write("certs/.gitkeep", "");
+
+        assertThat(plan("./certs:/certs:ro").services()).isEqualTo(first.services());
+    }
+
+    @Test
+    void anOlderNodeGetsNoVersionThatWouldRemoveAnotherCheckoutsFiles() throws IOException {
+        write("data/photo", "x");
+        BindPlan first = plan("./data:/a");
+        Set<String> volumes = Set.of("shop_bind-data-data");
+        state = new BindState(first.services(), volumes, volumes, Set.of());
+        project = Files.createDirectory(temporary.resolve("ci"));
+        assertThat(shipped(plan("./data:/a", "./data:/b"))).containsOnly(shipped(first).getFirst());
+
+        write("data/README", "x");
+        assertThatThrownBy(() -> plan("./data:/a")).hasMessageContaining("would remove");
+    }
+
+    @Test
+    void aRunningProjectDoesNotInheritTheVolumeOfOneThatWasRemoved() throws IOException {
+        write("conf", "x");
+        BindPlan shop = composePlan("shop", "./conf:/conf:ro");
+        deployed(composePlan("dev", ".:/app"), false);
+        state =
+                new BindState(
+                        shop.services(),
+                        state.volumes(),
+                        state.populated(),
+                        Set.of(),
+                        state.statuses(),
+                        _ -> true);
+
+        assertThat(composePlan("shop", "./conf:/conf:ro").services()).isEqualTo(shop.services());
+    }
+
+    @Test
+    void aLargeSourceIsReadAgainOnlyAfterAChange() throws IOException {
+        write("data/large", "x".repeat(16 << 20));
+        Path small = write("data/small", "1");
+        FileTime modified = Files.getLastModifiedTime(small);
+        BindPlan first = plan("./data:/a");
+        deployed(first, true);
+        BindPlan second = plan("./data:/a");
+        assertThat(second.services()).isEqualTo(first.services());
+        assertThat(second.sources().getFirst().content()).isNull();
+
+        Files.setLastModifiedTime(write("data/small", "2"), modified);
+        assertThat(plan("./data:/a").services()).isNotEqualTo(first.services());
+    }
+
+    @Test
+    void aPlanOfFormat1KeepsItsChoiceOfFilesAndData() throws IOException {
+        write("app/code", "x");
+        write("app/cache/a", "x");
+        write("data/a", "x");
+        var saved =
+                new Format1Binds(
+                        List.of(
+                                "+ bind ./app  files, shipped to volume shop_bind-files-app, which keeps what containers write",
+                                "+ bind ./data  data in volume shop_bind-data-data, seeded once"));
+        BindPlan plan =
+                ScopedValue.where(Format1Binds.CURRENT, saved)
+                        .call(() -> plan("./app:/a, ./app/cache:/b, ./data:/c"));
+
+        assertThat(shipped(plan))
+                .extracting(mount -> mount.source() + " " + mount.seedOnly())
+                .containsExactly("shop_bind-files-app false", "shop_bind-data-data true");
+    }
 }
