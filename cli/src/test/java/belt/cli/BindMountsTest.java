@@ -79,7 +79,7 @@ class BindMountsTest {
 
             run.belt(0, "compose", "down", "-y", "-p", "shop");
             Files.writeString(file, Files.readString(file).replace("~", "/home/ann"));
-            run.belt(0, up);
+            run.belt(0, "compose", "up", "-d", "-y", "-p", "shop", "--accept-risk", "data-loss");
             assertThat(
                             world.served()
                                     .nodes()
@@ -134,7 +134,7 @@ class BindMountsTest {
         assertThat(run.out).contains("./site.conf", "shipped read-only", "starts empty");
         Files.delete(folder.resolve("site.conf"));
         run.belt(0, "up", "--plan");
-        assertThat(run.err).contains("./site.conf does not exist");
+        assertThat(run.out).containsPattern("site.conf +does not exist");
         assertThat(folder.resolve("site.conf")).doesNotExist();
     }
 
@@ -222,6 +222,11 @@ class BindMountsTest {
                         TestCluster.builder().machines(machine -> machine.holding(held::get)))) {
             BeltRun run = world.run();
             run.belt(0, "compose", "up", "-d", "-y", "-p", "shop");
+            Files.delete(folder.resolve("data")); // this node cannot store an upload
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    "services: {db: {image: hello, user: db, volumes: ['./data:/data']}}");
+            run.belt(0, "compose", "up", "-d", "-y", "-p", "shop");
             var status =
                     new BindStatus(
                             false,
@@ -242,7 +247,7 @@ class BindMountsTest {
             ClusterClient api = world.served().nodes().api();
             api.volumes().survey(List.of(api.nodes().list().getFirst().id()));
             run.belt(0, "compose", "down", "-y", "-p", "shop");
-            Files.delete(folder.resolve("data")); // this node cannot store an upload
+            Files.delete(folder.resolve("data"));
             run.belt(0, "compose", "up", "-d", "-y", "-p", "store");
 
             run.belt(6, "stack", "rollback", "-y", "shop");
