@@ -217,7 +217,8 @@ class EntryPointsTest {
     }
 
     private static void deploy(Entry entry) throws IOException {
-        Outcome outcome = run(entry, "");
+        // A generated update can remove a volume from a service.
+        Outcome outcome = run(entry, " --accept-risk data-loss");
         assertThat(outcome.exit()).as("%s: %s", entry, outcome).isZero();
     }
 
