@@ -77,9 +77,10 @@ class LifeCycleIT extends SharedCluster {
                 new Stage("backup", () -> backUp("belt"), 4, Requests.ALL_SUCCEED),
                 new Stage("leader loss", this::loseLeader, 4, Requests.MAY_FAIL),
                 new Stage("node loss", this::loseDatabaseNode, 4, Requests.MAY_FAIL),
-                // These two use the minute for which a node must be down to cause an alert.
+                // These stages use the minute for which a node must be down to cause an alert.
                 new Stage("rollback", this::rollBack, 3, Requests.ALL_SUCCEED),
                 new Stage("old backup", this::restoreOldBackup, 3, Requests.MAY_FAIL),
+                new Stage("stop and start", this::stopAndStart, 3, Requests.MAY_FAIL),
                 new Stage("alert", this::awaitAlert, 3, Requests.ALL_SUCCEED));
     }
 
@@ -198,6 +199,15 @@ class LifeCycleIT extends SharedCluster {
 
     private void rollBack() {
         sh.ok("belt -y compose rollback");
+    }
+
+    /// The file is outside any volume, so only the same container has it.
+    private void stopAndStart() {
+        sh.ok("belt compose exec -T wiki sh -c 'echo kept >/note'");
+        sh.ok("belt compose stop -t 0 wiki");
+        assertThat(sh.ok("belt compose ps --services --status exited")).contains("wiki");
+        sh.ok("belt compose start wiki");
+        assertThat(sh.ok("belt compose cp wiki:/note - | tar -xO")).isEqualTo("kept");
     }
 
     private void applySavedPlan() {
