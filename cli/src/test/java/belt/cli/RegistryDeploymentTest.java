@@ -231,7 +231,26 @@ class RegistryDeploymentTest {
         belt(0, "compose -p renamed up -d");
         assertThat(world.served().nodes().api().services().require("renamed_web").image())
                 .endsWith("1");
-        belt(0, "compose -p renamed down --rmi all");
+        belt(0, "compose -p renamed down");
+        belt(0, "compose down --rmi all");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("2");
+    }
+
+    @Test
+    void pullsAndRollbacksDoNotAffectOtherProjects() {
+        belt(0, "compose up -d");
+        belt(0, "compose -p staging up -d");
+        latest = "2";
+        belt(0, "compose -p staging up -d --pull always");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("1");
+        belt(0, "compose down -v");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("1");
+
+        belt(0, "compose pull");
+        belt(0, "compose -p staging rollback -d -y");
         belt(0, "compose up -d");
         assertThat(web().spec().image()).endsWith("2");
     }

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// What registry tags mean to the cluster's Compose projects, like the image list of a single engine. A cluster has one such resource.
+/// What registry tags mean to each Compose project. A cluster has one such resource.
 ///
 /// @param tags the least recently changed first
 public record ImageTags(List<Entry> tags) {
@@ -28,6 +29,7 @@ public record ImageTags(List<Entry> tags) {
     /// @param outdated the digests that pulls have replaced, the latest first, with an empty one for an image without a digest.
     ///     Services with any other version keep it
     public record Entry(
+            String project,
             String name,
             String digest,
             List<Platform> platforms,
@@ -51,17 +53,36 @@ public record ImageTags(List<Entry> tags) {
         tags = List.copyOf(tags);
     }
 
-    /// The entry of a tag, which has no digest if the tag is unknown.
-    public Entry entry(String name) {
+    public Optional<Entry> find(String project, String name) {
         return tags.stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseGet(() -> new Entry(name, "", List.of(), Instant.EPOCH, List.of()));
+                .filter(each -> each.project().equals(project) && each.name().equals(name))
+                .findFirst();
+    }
+
+    /// The project's entry, which has no digest if the tag is unknown. A project without one may have been renamed, so it inherits the
+    /// image that another project recorded last. An inherited entry outdates nothing.
+    public Entry entry(String project, String name) {
+        return find(project, name).orElseGet(() -> inherited(project, name));
+    }
+
+    private Entry inherited(String project, String name) {
+        for (Entry other : tags.reversed()) {
+            if (other.name().equals(name)) {
+                return new Entry(
+                        project,
+                        name,
+                        other.digest(),
+                        other.platforms(),
+                        other.pulledAt(),
+                        List.of());
+            }
+        }
+        return new Entry(project, name, "", List.of(), Instant.EPOCH, List.of());
     }
 
     public ImageTags with(Entry entry) {
         var all = new ArrayList<>(tags);
-        all.removeIf(each -> each.name().equals(entry.name()));
+        find(entry.project(), entry.name()).ifPresent(all::remove);
         all.add(entry);
         return new ImageTags(all.subList(Math.max(0, all.size() - MAX_TAGS), all.size()));
     }

@@ -66,7 +66,7 @@ public final class Images {
                         switch (stack.source().pull(spec.name())) {
                             case PullPolicy.Periodic(Duration interval) ->
                                     known.tags()
-                                            .entry(spec.image())
+                                            .entry(stack.name(), spec.image())
                                             .isDue(interval, clock.instant());
                             case PullPolicy.Fixed policy -> policy == PullPolicy.Fixed.ALWAYS;
                         })
@@ -80,7 +80,7 @@ public final class Images {
                 stack.services().values().stream()
                         .filter(spec ->
                                 pulled.contains(KnownImages.tag(spec))
-                                        || !known.tags().entry(KnownImages.tag(spec)).isPresent())
+                                        || !KnownImages.isRecorded(known.tags(), spec))
                         .toList(),
                 pulled);
     }

@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.core.StackLabel;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
@@ -42,6 +43,15 @@ record KnownImages(ImageTags tags, List<ServiceSpec> own, List<ServiceSpec> live
                 && ClusterImage.find(tag).isEmpty();
     }
 
+    static String project(ServiceSpec spec) {
+        return spec.labels().getOrDefault(StackLabel.NAME, "");
+    }
+
+    /// Whether the service's own project has an image for its tag.
+    static boolean isRecorded(ImageTags tags, ServiceSpec spec) {
+        return tags.find(project(spec), tag(spec)).filter(ImageTags.Entry::isPresent).isPresent();
+    }
+
     static String tag(ServiceSpec spec) {
         return ImageName.tagged(StackSpec.writtenImage(spec));
     }
@@ -70,7 +80,7 @@ record KnownImages(ImageTags tags, List<ServiceSpec> own, List<ServiceSpec> live
         if (!spec.image().equals(tag(spec))) {
             return Optional.of(spec); // The caller has chosen the version.
         }
-        ImageTags.Entry entry = tags.entry(tag(spec));
+        ImageTags.Entry entry = tags.entry(project(spec), tag(spec));
         Predicate<ServiceSpec> sameTag = other -> tag(other).equals(entry.name());
         Predicate<ServiceSpec> current = other -> !entry.outdated().contains(digest(other));
         return ReleaseState.find(own.stream(), spec.name())

@@ -26,7 +26,7 @@ public final class PublishedImages {
         return use(
                 stack,
                 build ->
-                        tags.entry(ImageName.tagged(build.published()))
+                        tags.entry(stack.name(), ImageName.tagged(build.published()))
                                         .pulledAt()
                                         .isAfter(Instant.EPOCH)
                                 && !new BuiltImages(manager).wasBuilt(build.service()));

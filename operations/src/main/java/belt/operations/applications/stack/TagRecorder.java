@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.state.ImageTags;
 import belt.model.state.Release;
@@ -20,28 +19,29 @@ public record TagRecorder(ClusterClient manager) {
     void remember(Collection<ServiceSpec> specs) {
         change(
                 resolved(specs),
-                (entry, spec) ->
-                        entry.isPresent()
-                                ? entry
-                                : entry(spec, entry.pulledAt(), entry.outdated().stream()));
+                (tags, spec) -> {
+                    ImageTags.Entry entry = current(tags, spec);
+                    return KnownImages.isRecorded(tags, spec)
+                            ? entry
+                            : entry(spec, entry.pulledAt(), entry.outdated().stream());
+                });
     }
 
-    /// The next deployment of each service with one of these tags gets the pulled image.
+    /// The next deployment of the project's services with these tags gets the pulled images.
     void pulled(Collection<ServiceSpec> specs, Instant now) {
         List<ServiceSpec> pulled = resolved(specs);
         List<ServiceSpec> users = users(pulled);
-        change(pulled, (entry, spec) -> entry(spec, now, versions(entry, users)));
+        change(pulled, (tags, spec) -> entry(spec, now, versions(current(tags, spec), users)));
     }
 
     /// Reverts the pulls of these tags. Other services keep the images that they have.
     void restored(Collection<ServiceSpec> specs) {
         change(
                 specs.stream().filter(KnownImages::isRemembered).toList(),
-                (entry, spec) ->
+                (tags, spec) ->
                         KnownImages.isResolved(spec)
-                                ? entry(spec, entry.pulledAt(), Stream.empty())
-                                : new ImageTags.Entry(
-                                        entry.name(), "", List.of(), entry.pulledAt(), List.of()));
+                                ? entry(spec, current(tags, spec).pulledAt(), Stream.empty())
+                                : absent(spec, current(tags, spec).pulledAt(), Stream.empty()));
     }
 
     /// The next deployment with one of these services' tags asks the registry.
@@ -50,27 +50,23 @@ public record TagRecorder(ClusterClient manager) {
         List<ServiceSpec> users = users(tagged);
         change(
                 tagged,
-                (entry, _) ->
-                        new ImageTags.Entry(
-                                entry.name(),
-                                "",
-                                List.of(),
-                                Instant.EPOCH,
-                                versions(entry, users).toList()));
+                (tags, spec) -> absent(spec, Instant.EPOCH, versions(current(tags, spec), users)));
     }
 
     private static List<ServiceSpec> resolved(Collection<ServiceSpec> specs) {
         return specs.stream().filter(KnownImages::isResolved).toList();
     }
 
-    /// All services, and the releases of the stack that these specs belong to.
+    /// The services and releases of the stack that these specs belong to.
     private List<ServiceSpec> users(List<ServiceSpec> specs) {
         if (specs.isEmpty()) {
             return List.of();
         }
-        String stack = specs.getFirst().labels().getOrDefault(StackLabel.NAME, "");
+        String stack = KnownImages.project(specs.getFirst());
         return Stream.concat(
-                        manager.services().list().stream().map(ServiceSummary::spec),
+                        manager.services().list().stream()
+                                .map(ServiceSummary::spec)
+                                .filter(spec -> LiveStack.belongs(spec.labels(), stack)),
                         manager
                                 .resources()
                                 .find(StackReleases.KIND, stack)
@@ -96,6 +92,7 @@ public record TagRecorder(ClusterClient manager) {
             ServiceSpec spec, Instant pulledAt, Stream<String> outdated) {
         String digest = KnownImages.digest(spec);
         return new ImageTags.Entry(
+                KnownImages.project(spec),
                 KnownImages.tag(spec),
                 digest,
                 spec.task().placement().platforms(),
@@ -103,9 +100,23 @@ public record TagRecorder(ClusterClient manager) {
                 outdated.filter(each -> !each.equals(digest)).toList());
     }
 
+    private static ImageTags.Entry absent(
+            ServiceSpec spec, Instant pulledAt, Stream<String> outdated) {
+        return new ImageTags.Entry(
+                KnownImages.project(spec),
+                KnownImages.tag(spec),
+                "",
+                List.of(),
+                pulledAt,
+                outdated.toList());
+    }
+
+    private static ImageTags.Entry current(ImageTags tags, ServiceSpec spec) {
+        return tags.entry(KnownImages.project(spec), KnownImages.tag(spec));
+    }
+
     private void change(
-            List<ServiceSpec> specs,
-            BiFunction<ImageTags.Entry, ServiceSpec, ImageTags.Entry> change) {
+            List<ServiceSpec> specs, BiFunction<ImageTags, ServiceSpec, ImageTags.Entry> change) {
         if (specs.isEmpty() || !manager.resources().supports(ImageTags.KIND)) {
             return;
         }
@@ -116,10 +127,7 @@ public record TagRecorder(ClusterClient manager) {
                         stored -> {
                             ImageTags tags = stored.orElse(ImageTags.NONE);
                             for (ServiceSpec spec : specs) {
-                                tags =
-                                        tags.with(
-                                                change.apply(
-                                                        tags.entry(KnownImages.tag(spec)), spec));
+                                tags = tags.with(change.apply(tags, spec));
                             }
                             return Optional.of(tags);
                         });
