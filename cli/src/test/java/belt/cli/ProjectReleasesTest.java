@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The releases, data and migrations of a Compose project, in a cluster in this process.
 @Tag("slow")
 class ProjectReleasesTest {
-    private static final String WEB = "web: {image: hello, environment: [V], secrets: [key]}";
+    private static final String WEB =
+            "web: {image: hello, environment: [V], secrets: [key], deploy: {update_config: {monitor: 1ms}}}";
     private static final String MIGRATED =
             """
             migrate: {image: hello, environment: [V]}
@@ -75,9 +76,14 @@ class ProjectReleasesTest {
     void aRollbackGoesBackOneSuccessfulDeploymentEvenAcrossDown() throws IOException {
         tasks.exit(FakeTask.ofService("shop_tool"), 1);
         write(WEB + "\ntool: {image: hello, environment: [V]}");
-        deploy(1);
-        deploy(2);
-        deploy(3);
+        for (int version = 1; version <= 3; version++) {
+            deploy(version);
+            Await.until(
+                    "the tool has exited",
+                    () ->
+                            api.services().requireAll(List.of("shop_tool")).getFirst().running()
+                                    == 0);
+        }
         compose(0, "down");
         compose(0, "up -d web");
         deploy(3);
@@ -112,6 +118,28 @@ class ProjectReleasesTest {
             compose(0, "rollback -y");
             assertVersion(expected);
         }
+    }
+
+    @Test
+    void aRollbackFailsIfAServiceThatRanBeforeExits() throws IOException {
+        write("web: {image: hello, environment: [V]}");
+        deploy(1);
+        deploy(2);
+        tasks.exit(FakeTask.ofService("shop_web"), 1);
+        compose(1, "rollback -y");
+        assertVersion(1);
+    }
+
+    @Test
+    void aStoppedMigrationDelaysNoDeployment() throws Exception {
+        write(MIGRATED);
+        run.run("compose", "up", "-d", "--timeout", "1s");
+        compose(0, "stop migrate");
+        // The new version of the job has no task.
+        api.services().change("shop_migrate", spec -> spec.withCommand(List.of("other")));
+        tasks.exit(FakeTask.ofService("shop_migrate"), 0);
+        deploy(2);
+        assertVersion(2);
     }
 
     @Test

@@ -5,7 +5,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.model.Dialect;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.RollbackPlanner;
@@ -45,11 +44,9 @@ public final class RollbackRun {
                                         .guarded(() -> confirmOpening(call, rollback.openedPorts()))
                                         .asking("Roll back stack " + stack + "?"),
                         () -> {
-                            DeployRun.await(
-                                    call,
-                                    plan,
-                                    StackPlan.deployed(plan.steps()),
-                                    call.has(detach) ? DeploymentWait.Until.ACCEPTED : until(plan));
+                            if (!call.has(detach)) {
+                                await(call, rollback);
+                            }
                             call.out().result(Result.of("stack", stack, "rolled back"), stack);
                             call.out().next("belt stack services " + stack);
                             return Exit.DONE;
@@ -65,11 +62,22 @@ public final class RollbackRun {
         }
     }
 
-    /// The containers of a project may exit, so its rollback waits for no more than `compose up -d` did.
-    private static DeploymentWait.Until until(StackPlan plan) {
-        return plan.services()
-                        .anyMatch(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
-                ? DeploymentWait.Until.STARTED
-                : DeploymentWait.Until.CONVERGED;
+    /// A container that had failed in the restored release only has to start.
+    private static void await(Call call, RollbackPlanner.Rollback rollback)
+            throws InterruptedException {
+        StackPlan plan = rollback.plan();
+        List<String> deployed = StackPlan.deployed(plan.steps());
+        DeployRun.await(
+                call,
+                plan,
+                deployed.stream().filter(name -> !rollback.failed().contains(name)).toList(),
+                DeploymentWait.Until.CONVERGED);
+        List<String> failed = deployed.stream().filter(rollback.failed()::contains).toList();
+        failed.forEach(name ->
+                call.out()
+                        .warn(
+                                name
+                                        + " had exited with an error in the restored release, and may do so again"));
+        DeployRun.await(call, plan, failed, DeploymentWait.Until.STARTED);
     }
 }

@@ -315,7 +315,8 @@ class ImageRoutingTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        "d1");
+                        "d1",
+                        List.of());
         var releases =
                 new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());
         cluster.propose(new Action.PutResource(StackReleases.KIND.encode("shop", releases), 0));

@@ -323,7 +323,7 @@ class SystemStateTest {
     }
 
     private static void storeRelease(ClusterClient client, ServiceSpec spec) {
-        var release = new Release(List.of(spec), List.of(), List.of(), List.of(), "d1");
+        var release = new Release(List.of(spec), List.of(), List.of(), List.of(), "d1", List.of());
         client.resources()
                 .put(
                         StackReleases.KIND,

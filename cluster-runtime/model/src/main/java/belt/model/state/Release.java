@@ -14,12 +14,14 @@ import java.util.stream.Stream;
 /// @param jobs the services that run once when they are deployed; a rollback leaves them alone
 /// @param networks the stack's own networks that the services use
 /// @param replacedBy the id of the latest deployment that started from this release
+/// @param failed the Compose services whose containers had exited with an error when the release was saved
 public record Release(
         List<ServiceSpec> services,
         List<ServiceSpec> jobs,
         List<NetworkSpec> networks,
         List<Prerequisite> prerequisites,
-        String replacedBy) {
+        String replacedBy,
+        List<String> failed) {
     /// A service that another one waits for.
     ///
     /// @param healthy whether it has to be healthy, rather than only started
@@ -32,6 +34,7 @@ public record Release(
         jobs = List.copyOf(jobs);
         networks = List.copyOf(networks);
         prerequisites = List.copyOf(prerequisites);
+        failed = List.copyOf(failed);
     }
 
     /// A service's spec in the form that a release stores.
@@ -49,6 +52,6 @@ public record Release(
     }
 
     public Release withReplacedBy(String deployment) {
-        return new Release(services, jobs, networks, prerequisites, deployment);
+        return new Release(services, jobs, networks, prerequisites, deployment, failed);
     }
 }

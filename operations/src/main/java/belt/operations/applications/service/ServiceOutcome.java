@@ -24,13 +24,20 @@ public final class ServiceOutcome {
     public static boolean isRunning(TaskSamples upToDate, ServiceSummary job) {
         JobRun run = JobRun.of(job, upToDate);
         if (run.open().isEmpty()) {
-            return run.completed() < run.wanted();
+            return !job.spec().stopped() && run.completed() < run.wanted();
         }
         return run.open().stream()
                 .anyMatch(task ->
                         task.running()
                                 ? !task.stranded()
                                 : !task.state().terminal() && run.error().isEmpty());
+    }
+
+    /// Whether no task runs because they have failed, rather than because the service was stopped.
+    public static boolean hasFailed(TaskSamples upToDate, ServiceSummary service) {
+        return service.running() == 0
+                && !service.spec().stopped()
+                && upToDate.of(service).stream().anyMatch(task -> task.state() == TaskState.FAILED);
     }
 
     /// Whether deploying it runs it once: a job without a schedule, or a service that has exited successfully and is not restarted.

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.model.Dialect;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
@@ -29,7 +30,7 @@ record ReleaseState(StackReleases stored, Release current) {
     static final ReleaseState EMPTY =
             new ReleaseState(
                     StackReleases.NONE,
-                    new Release(List.of(), List.of(), List.of(), List.of(), ""));
+                    new Release(List.of(), List.of(), List.of(), List.of(), "", List.of()));
 
     static ReleaseState read(ClusterClient manager, String stack, LiveStack live) {
         return of(
@@ -64,8 +65,15 @@ record ReleaseState(StackReleases stored, Release current) {
                         .filter(network -> network.swarm() && used.contains(network.name()))
                         .map(NetworkSummary::spec)
                         .toList();
+        List<String> failed =
+                own.services().stream()
+                        .filter(each ->
+                                each.spec().dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)
+                                        && ServiceOutcome.hasFailed(tasks, each))
+                        .map(ServiceSummary::name)
+                        .toList();
         return new ReleaseState(
-                stored, new Release(services, jobs, networks, stored.prerequisites(), ""));
+                stored, new Release(services, jobs, networks, stored.prerequisites(), "", failed));
     }
 
     static boolean isOneOff(ServiceSpec spec) {
@@ -128,7 +136,12 @@ record ReleaseState(StackReleases stored, Release current) {
                         .toList(),
                 List.copyOf(networks.values()),
                 current.prerequisites(),
-                "");
+                "",
+                Stream.concat(
+                                current.failed().stream(),
+                                saved.failed().stream()
+                                        .filter(name -> find(current.specs(), name).isEmpty()))
+                        .toList());
     }
 
     /// The current release and the earlier ones, the most recent first.

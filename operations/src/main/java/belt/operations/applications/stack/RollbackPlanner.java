@@ -37,8 +37,13 @@ public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
     /// @param deployment the id of the deployment that it reverts
     /// @param openedPorts the ports of existing services that become public, such as `6379:6379/tcp of shop_redis`
+    /// @param failed the services that did not keep running in the restored release either
     public record Rollback(
-            StackSpec restored, StackPlan plan, String deployment, List<String> openedPorts) {}
+            StackSpec restored,
+            StackPlan plan,
+            String deployment,
+            List<String> openedPorts,
+            List<String> failed) {}
 
     private final ClusterClient manager;
     private final String stack;
@@ -121,7 +126,8 @@ public final class RollbackPlanner {
                 wanted,
                 plan,
                 release.replacedBy(),
-                wanted.services().values().stream().flatMap(this::openedPorts).toList());
+                wanted.services().values().stream().flatMap(this::openedPorts).toList(),
+                release.failed());
     }
 
     private Stream<String> openedPorts(ServiceSpec restored) {
