@@ -219,6 +219,23 @@ class ProjectReleasesTest {
     }
 
     @Test
+    void aRemovalPlannedByAnEarlierVersionStillApplies() throws IOException {
+        write(WEB);
+        deploy(1);
+        compose(0, "run -d web");
+        Files.writeString(
+                folder.resolve("down.plan"),
+                """
+                {"format": 1, "revision": 1, "words": ["compose", "down"],
+                 "plan": ["- service %s", "- service shop_web", "- secret shop_key", "- network shop_default"]}
+                """
+                        .formatted(run.out.strip()));
+        run.belt(0, "apply", "down.plan");
+        assertThat(api.services().list()).isEmpty();
+        assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
+    }
+
+    @Test
     void downSelectsWhatComposeSelects() throws IOException {
         write("db: {image: hello, volumes: ['a:/data']}\nweb: {image: hello, depends_on: [db]}");
         deploy(1);

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
@@ -93,12 +94,14 @@ final class ComposeDown implements Command {
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);
         boolean reset = call.has(volumes) && call.arguments().isEmpty();
+        // Plans saved by version 0.3.0 also remove one-off containers, secrets and configs.
+        boolean legacy = PlanReview.FORMAT.orElse(0L) == 1;
         var removal =
                 ProjectRemoval.of(
                         name,
                         live,
-                        service -> scope.selects(service, orphans),
-                        !reset && manager.resources().supports(StackReleases.KIND));
+                        service -> scope.selects(service, orphans, orphans || legacy),
+                        !reset && !legacy && manager.resources().supports(StackReleases.KIND));
         Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
@@ -107,7 +110,7 @@ final class ComposeDown implements Command {
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
         changes.addAll(ports.plan());
         images.keySet().forEach(image -> changes.add(PlannedChange.remove("image", image, "")));
-        if (reset && releases.isPresent() && live.of(name).isEmpty()) {
+        if (reset && !legacy && releases.isPresent() && live.of(name).isEmpty()) {
             changes.add(PlannedChange.remove("releases", name, ""));
         }
         targets.forEach(each ->

@@ -104,11 +104,10 @@ public record RemovalScope(
                                                         volume)));
     }
 
-    /// One-off containers are removed only as orphans.
-    public boolean selects(ServiceSummary service, boolean orphans) {
+    /// @param oneOffs whether one-off containers go with their services
+    public boolean selects(ServiceSummary service, boolean orphans, boolean oneOffs) {
         String name = service.labels().getOrDefault(OneOff.LABEL, service.name());
-        return orphans
-                ? services.contains(name) || !defined.contains(name)
-                : services.contains(name) && !OneOff.isOne(service.spec());
+        return (services.contains(name) || (orphans && !defined.contains(name)))
+                && (oneOffs || !OneOff.isOne(service.spec()));
     }
 }
