@@ -8,6 +8,7 @@ import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.StoredResource;
 import belt.model.Task;
@@ -259,8 +260,11 @@ public final class BackupOps {
         List<List<String>> mounts =
                 view.services().stream()
                         .map(service ->
-                                service.spec().task().container().mounts().stream()
-                                        .map(Mount::source)
+                                Stream.concat(
+                                                service.spec().task().container().mounts().stream()
+                                                        .map(Mount::source),
+                                                service.spec().claims().volumes().stream()
+                                                        .filter(ProjectMount::isNodePath))
                                         .filter(source -> isClaimedBy(view, node, source))
                                         .toList())
                         .toList();
