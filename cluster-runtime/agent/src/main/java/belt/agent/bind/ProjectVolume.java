@@ -21,6 +21,9 @@ import java.util.Set;
 ///
 /// @param data the volume's data directory
 record ProjectVolume(Path data, Layers layers, InstantSource clock) {
+    /// Marks a file that was there before the first deployment. Any checkout can edit it, but none can remove it.
+    private static final String ANY_CHECKOUT = "*";
+
     /// Fills the volume unless it has content.
     void seed(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
         Path content = data.resolve(ProjectMount.CONTENT);
@@ -70,15 +73,25 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
         try (Staging staging = staging()) {
             unpack(mount, staging);
             var tree = new ConfinedTree(data);
+            var databases = new Databases(tree, staging, TreeUpdate.byPath(staging.entries()));
             var conflicts = new ArrayList<FileConflict>();
+            var originals = new HashMap<String, String>();
+            var base = new ArrayList<TreeEntry>();
             for (TreeEntry entry : staging.entries()) {
-                if (conflicts.size() < FileConflict.MAX_REPORTED
-                        && !tree.content(entry.path()).equals(entry.content())) {
+                if (tree.content(entry.path()).equals(entry.content())) {
+                    originals.put(entry.path(), ANY_CHECKOUT);
+                    if (!entry.isDirectory() && databases.find(entry.path()).isPresent()) {
+                        continue; // As part of the base, it would count as unused and could be
+                                  // replaced.
+                    }
+                } else if (conflicts.size() < FileConflict.MAX_REPORTED) {
                     conflicts.add(new FileConflict(entry.path(), ""));
                 }
+                base.add(entry);
             }
             ConflictFile.write(data, conflicts);
-            return first(mount, user, staging.entries());
+            Shipped shipped = first(mount, user, base);
+            return shipped.withHistory(shipped.historyOf(mount.source()).withCopiedBack(originals));
         }
     }
 
@@ -153,7 +166,9 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             String copiedTo = copies.remove(entry.path());
             if (tree.content(entry.path()).equals(entry.content())) {
                 copies.put(entry.path(), checkout);
-            } else if (copiedTo != null && (rollback || !copiedTo.equals(checkout))) {
+            } else if (copiedTo != null
+                    && !copiedTo.equals(ANY_CHECKOUT)
+                    && (rollback || !copiedTo.equals(checkout))) {
                 before.remove(entry.path());
             }
         }

@@ -51,6 +51,8 @@ class AdoptedContentTest {
         for (String name : List.of("page", "old", "photo")) {
             Files.writeString(original.resolve(name), "1");
         }
+        String database = "SQLite format 3\0";
+        Files.writeString(original.resolve("db"), database);
         new AdoptedContent(data).attach(original);
         var layers =
                 new FakeLayers(
@@ -58,15 +60,31 @@ class AdoptedContentTest {
                         (int) Files.getAttribute(data, "unix:gid"));
         var volume = new ProjectVolume(data, layers, InstantSource.system());
         volume.provide(
-                new ProjectMount("v", layers.add("", "/page=1", "/old=1", "/photo=stale"), false),
+                new ProjectMount(
+                        "v",
+                        layers.add("", "/page=1", "/old=1", "/db=" + database, "/photo=stale"),
+                        false),
                 new FileUser("web", 1, false));
         volume.provide(
-                new ProjectMount("v", layers.add("", "/page=2", "/photo=stale"), false),
+                new ProjectMount(
+                        "v",
+                        layers.add(
+                                "",
+                                "/page=2",
+                                "/new=1",
+                                "/db=" + database + "test rows",
+                                "/photo=stale"),
+                        false),
                 new FileUser("web", 2, false));
+        volume.provide(
+                new ProjectMount("v", layers.add("", "/page=2"), false),
+                new FileUser("web", 3, false));
         Staging.delete(data);
 
         assertThat(original.resolve("page")).hasContent("2");
         assertThat(original.resolve("photo")).hasContent("1");
-        assertThat(original.toFile().list()).containsExactlyInAnyOrder("page", "photo");
+        assertThat(original.toFile().list())
+                .containsExactlyInAnyOrder("page", "photo", "old", "db");
+        assertThat(original.resolve("db")).hasContent(database);
     }
 }
