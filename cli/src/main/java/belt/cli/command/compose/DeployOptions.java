@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
@@ -95,6 +96,9 @@ final class DeployOptions {
         } else if (call.has(noBuild)) {
             application =
                     application.withSpec(PublishedImages.avoidBuilds(manager, application.spec()));
+        }
+        if (PlanReview.FORMAT.orElse(0L) == 1) {
+            application = application.withRestarts(Application.Restarts.RECREATE);
         }
         StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);

@@ -137,7 +137,7 @@ public final class DeployedProject {
     }
 
     /// The names of the services with a task that has ended and is not replaced.
-    static Set<String> exited(ClusterClient manager, List<ServiceSummary> services) {
+    public static Set<String> exited(ClusterClient manager, List<ServiceSummary> services) {
         List<ServiceSummary> candidates =
                 services.stream()
                         .filter(each ->
