@@ -223,7 +223,7 @@ final class CommandLines {
                     up demo.yaml
                     up app.yaml
                     compose up -d -f shop.yaml -p shop
-                    compose pull -f pulled.yaml -p shop
+                    compose pull -f pulled/compose.yaml -p shop
                     compose restart -p old
                     compose stop -p old
                     compose start -p old
