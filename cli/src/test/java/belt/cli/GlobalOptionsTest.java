@@ -36,6 +36,8 @@ class GlobalOptionsTest {
                     "version --nodes",
                     "machine version",
                     "machine version node1",
+                    "compose build",
+                    "compose build -f built/compose.yaml",
                     "compose run web sh",
                     "compose run -f shop.yaml api sh",
                     "support bundle --nodes node1 trouble.zip",

@@ -136,6 +136,8 @@ final class PlanWorld implements AutoCloseable {
                 "app.yaml",
                 "cluster: demo\nprovider: fake\nmachines: [{name: 'node[1:3]', role: manager, size: 512mb}]\ncompose: shop.yaml\n");
         write(folder, "pulled/compose.yaml", "services: {api: {image: registry.test/api}}\n");
+        write(folder, "built/compose.yaml", "services: {api: {build: .}}\n");
+        write(folder, "built/Dockerfile", "FROM hello\n");
         write(folder, "play.yaml", PLAY);
         write(folder, "dm/machines/mg0/config.json", CONFIG);
         write(folder, "old/.belt/swarm2k/config.yml", "fake: {}\n");

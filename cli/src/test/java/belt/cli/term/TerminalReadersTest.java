@@ -22,6 +22,7 @@ class TerminalReadersTest {
                     "belt.cli.command.resource.FileCreate", // `-c -`
                     "belt.cli.command.compat.dockermachine.DriverFlags",
                     "belt.cli.command.compat.dockermachine.Ssh",
+                    "belt.cli.command.compose.ComposeCp", // `belt compose cp -`
                     "belt.cli.command.object.Put", // `belt put -`
                     "belt.cli.command.play.AnsibleRun",
                     "belt.cli.command.remote.MachineExec",
