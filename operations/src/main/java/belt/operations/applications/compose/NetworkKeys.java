@@ -138,7 +138,10 @@ record NetworkKeys(Compose compose, Map<String, LocatedService> services) {
             service.reject("links", target(link) + " is not an enabled service");
             return;
         }
-        service.dependOn(target.name());
+        if (!service.keys().has(DependsOn.KEY, target.name())) {
+            service.dependOn(target.name());
+            service.keys().put(true, DependsOn.KEY, target.name(), "restart");
+        }
         String alias = alias(link);
         List<String> shared =
                 service.networks().stream().filter(target.networks()::contains).toList();

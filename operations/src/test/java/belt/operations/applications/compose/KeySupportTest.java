@@ -209,4 +209,14 @@ class KeySupportTest {
                                                                 .contains(
                                                                         ":8:", "name is ignored")));
     }
+
+    @Test
+    void aLinkImpliesARestartUnlessTheDependencyIsExplicit() throws IOException {
+        String[] restart = {"services", "web", "depends_on", "db", "restart"};
+        String implied = FILE.formatted("links: [db]");
+        String explicit = FILE.formatted("links: [db]\n    depends_on: [db]");
+
+        assertThat(read(Dialect.COMPOSE, implied).content().flag(restart)).isTrue();
+        assertThat(read(Dialect.COMPOSE, explicit).content().flag(restart)).isFalse();
+    }
 }
