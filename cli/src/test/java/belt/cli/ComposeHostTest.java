@@ -159,4 +159,20 @@ class ComposeHostTest {
         run.belt(2, "compose", "up", "-d");
         assertThat(run.err).contains("shop_app refers to 172.29.7.54");
     }
+
+    @Test
+    void aDeployedNameIsNotTakenOver() throws IOException {
+        up("services: {api.v1: {image: hello}, b_c: {image: hello}}");
+        Path file = root.resolve("compose.yaml");
+        Files.writeString(file, "services: {api.v1: {image: hello}, api-v1: {image: hello}}");
+        run.belt(2, "compose", "up", "-d");
+        assertThat(run.err).contains("api.v1 is deployed as shop_api-v1");
+
+        Files.writeString(file, "services: {c: {image: hello}}");
+        run.belt(2, "compose", "up", "-d", "-p", "shop_b");
+        assertThat(run.err).contains("shop_b_c already belongs to project shop");
+        assertThat(api.services().list())
+                .hasSize(2)
+                .allMatch(each -> each.previousSpec().isEmpty());
+    }
 }

@@ -43,6 +43,23 @@ public final class ServiceName {
                 : hashed(stack + "_" + key);
     }
 
+    /// The key that a service has in the files of its project.
+    public static String key(String stack, ServiceSpec service) {
+        String key = service.labels().get(KEY_LABEL);
+        if (key != null) {
+            return key;
+        }
+        // only its alias has the dots of the key
+        return service.task().networks().stream()
+                .flatMap(network -> network.aliases().stream())
+                .filter(alias -> of(stack, alias).equals(service.name()))
+                .reduce((_, last) -> last)
+                .orElseGet(() ->
+                        service.name().startsWith(stack + "_")
+                                ? service.name().substring(stack.length() + 1)
+                                : service.name());
+    }
+
     private static String plain(String stack, String key) {
         return stack + "_" + key.replace('.', '-');
     }

@@ -63,19 +63,7 @@ public final class DeployedProject {
     }
 
     public String key(ServiceSummary service) {
-        String key = service.labels().get(ServiceName.KEY_LABEL);
-        if (key != null) {
-            return key;
-        }
-        // only its alias has the dots of the key
-        return service.spec().task().networks().stream()
-                .flatMap(network -> network.aliases().stream())
-                .filter(alias -> ServiceName.of(name, alias).equals(service.name()))
-                .reduce((_, last) -> last)
-                .orElseGet(() ->
-                        service.name().startsWith(name + "_")
-                                ? service.name().substring(name.length() + 1)
-                                : service.name());
+        return ServiceName.key(name, service.spec());
     }
 
     /// @param keys empty for all services

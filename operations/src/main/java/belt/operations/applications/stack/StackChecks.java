@@ -7,8 +7,10 @@ import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.StackLabel;
 import belt.model.FileKind;
 import belt.model.NetworkSpec;
+import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.operations.workspace.file.FileProblem;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +53,44 @@ public final class StackChecks {
                                 live.service(name).map(ServiceSummary::spec).orElse(null),
                                 spec,
                                 key -> stack.source().place(name, key) + ": "));
+    }
+
+    /// Rejects a name that another project uses, and a change to the name of a deployed service, whose anonymous volumes depend on it.
+    ///
+    /// @param inactive the names of the services whose profiles are not enabled
+    static void checkNames(StackSpec stack, LiveStack live, Set<String> inactive) {
+        if (stack.isPartial()) {
+            return;
+        }
+        var byKey = new HashMap<String, String>();
+        var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(stack.services().keySet());
+        stack.services()
+                .forEach((name, spec) -> byKey.put(ServiceName.key(stack.name(), spec), name));
+        for (ServiceSummary service : live.services()) {
+            String owner = service.labels().get(StackLabel.NAME);
+            if (stack.name().equals(owner)) {
+                String key = ServiceName.key(stack.name(), service.spec());
+                String hashed = ServiceName.hashed(stack.name() + "_" + key);
+                String next =
+                        byKey.getOrDefault(
+                                key, inactive.contains(hashed) ? hashed : service.name());
+                if (!next.equals(service.name())) {
+                    throw new BeltException.InvalidInput(
+                                    FileProblem.CANNOT_RUN,
+                                    "in project %s, service %s is deployed as %s, but would become %s and lose its anonymous volumes"
+                                            .formatted(stack.name(), key, service.name(), next))
+                            .withDetail(
+                                    "a service whose name differs only in dots, hyphens or case was added or removed; undo that change, or remove both services first");
+                }
+            } else if (owner != null && names.contains(service.name())) {
+                throw new BeltException.InvalidInput(
+                                FileProblem.CANNOT_RUN,
+                                "the service name %s already belongs to project %s"
+                                        .formatted(service.name(), owner))
+                        .withDetail("rename the service or this project");
+            }
+        }
     }
 
     /// Rejects newly published ports that the nodes use themselves.

@@ -79,6 +79,7 @@ public final class StackPlanner {
         LiveStack live = all.withoutServices(options.ignored());
         manager.services().requireSupport(stack.services().values());
         // before registries are queried, which can take long
+        StackChecks.checkNames(stack, all, project.inactive());
         StackChecks.check(stack, live, options.leftovers());
         StackChecks.checkContainers(stack, all);
         StackChecks.checkNodePorts(stack.mergedWith(all), all, manager.services()::reservedPorts);
