@@ -16,11 +16,14 @@ import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -252,6 +255,125 @@ class BindMountsTest {
 
             run.belt(6, "stack", "rollback", "-y", "shop");
             assertThat(run.err).contains("shop_bind-data-data, which project store now uses");
+        }
+    }
+
+    private ServedWorld storingImages() throws IOException {
+        ServedWorld world =
+                ServedWorld.in(
+                        folder, 1, TestCluster.builder().machines(FakeMachine::keepingImages));
+        world.run().env.put("COMPOSE_PROJECT_NAME", "shop");
+        world.push(folder, "app:1", "null");
+        return world;
+    }
+
+    @Test
+    void aServiceShipsItsVersionAgainAfterAnotherHasReplacedIt() throws Exception {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "services: {web: &a {image: belt.internal/app:1, volumes: ['./site.conf:/a']}, worker: *a}");
+        try (ServedWorld world = storingImages()) {
+            BeltRun run = world.run();
+            run.belt(0, "compose", "up", "-d");
+            Files.writeString(folder.resolve("site.conf"), "blue");
+            run.belt(0, "compose", "up", "-d", "web");
+            Files.writeString(folder.resolve("site.conf"), "green");
+
+            run.belt(0, "compose", "up", "-d", "worker");
+            assertThat(
+                            world.served()
+                                    .nodes()
+                                    .api()
+                                    .services()
+                                    .require("shop_worker")
+                                    .spec()
+                                    .container()
+                                    .projectMounts())
+                    .extracting(ProjectMount::sequence)
+                    .containsExactly(3L);
+            run.belt(0, "compose", "up", "-d", "worker");
+            assertThat(run.out).contains("nothing to do");
+        }
+    }
+
+    /// @return its Compose file
+    private String checkout(String name, String... files) throws Exception {
+        Path root = folder.resolve(name);
+        Path site = Files.createDirectories(root.resolve("site"));
+        for (String file : files) {
+            Files.writeString(site.resolve(file), file);
+        }
+        Files.writeString(root.resolve(".gitignore"), "*.pem");
+        Process git =
+                new ProcessBuilder("sh", "-c", "git init -q && git add .")
+                        .directory(root.toFile())
+                        .start();
+        Assumptions.assumeTrue(git.waitFor() == 0, "requires Git");
+        return Files.writeString(
+                        root.resolve("compose.yaml"),
+                        "services: {web: {image: belt.internal/app:1, volumes: ['./site:/site:ro']}}")
+                .toString();
+    }
+
+    @Test
+    void anotherCheckoutNeedsConsentToRemoveOnlyUntrackedReadOnlyFiles() throws Exception {
+        try (ServedWorld world = storingImages()) {
+            BeltRun run = world.run();
+            String laptop = checkout("laptop", "index", "a.html", "b.html", "key.pem", "old.pem");
+            run.belt(0, "compose", "up", "-d", "-y", "-f", laptop);
+            Files.delete(folder.resolve("laptop/site/old.pem"));
+            run.belt(0, "compose", "up", "-d", "-y", "-f", laptop);
+
+            String ci = checkout("ci", "index", "b.html");
+            run.belt(10, "compose", "up", "-d", "-y", "-f", ci);
+            assertThat(run.err).contains("./site/key.pem", "data-loss").doesNotContain("a.html");
+            run.belt(0, "compose", "up", "-d", "-y", "-f", ci, "--accept-risk", "data-loss");
+            run.belt(0, "compose", "up", "-d", "-y", "-f", checkout("next", "index"));
+            assertThat(run.out).doesNotContain("nothing to do");
+        }
+    }
+
+    @Test
+    void theForecastLetsAnUnchangedFileLeaveAStoppedNode() throws Exception {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "services: {web: {image: belt.internal/app:1, volumes: ['./site.conf:/a']}}");
+        var held = new AtomicReference<>(NodeVolumes.NONE);
+        try (ServedWorld world =
+                ServedWorld.in(
+                        folder,
+                        2,
+                        TestCluster.builder()
+                                .machines(machine -> machine.keepingImages().holding(held::get)))) {
+            world.push(folder, "app:1", "null");
+            world.run().belt(0, "compose", "up", "-d", "-y", "-p", "shop");
+            ClusterClient api = world.served().nodes().api();
+            ClaimSummary claim = api.volumes().claims().getFirst();
+            var nodes =
+                    api.nodes().list().stream()
+                            .filter(node -> node.id().equals(claim.nodeId()))
+                            .toList();
+            VolumeIdentity identity = VolumeIdentity.create();
+            for (boolean unchanged : List.of(true, false)) {
+                var status = new BindStatus(false, unchanged, true, List.of());
+                held.set(
+                        new NodeVolumes(
+                                List.of(
+                                        new LocalVolume(
+                                                claim.volume(),
+                                                false,
+                                                identity,
+                                                false,
+                                                List.of(),
+                                                status)),
+                                List.of()));
+                api.volumes().survey(List.of(claim.nodeId()));
+
+                Relocation stop = Forecast.of(api).stop(nodes).result();
+                assertThat(stop.stranded()).hasSize(unchanged ? 0 : 1);
+                assertThat(stop.data()).isEmpty();
+                assertThat(Forecast.of(api).drain(nodes).result().stranded()).hasSize(1);
+            }
         }
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param origin the project directory from which this version was first shipped; empty if unknown
 /// @param dataPaths paths in the volume that are databases or declared as data, which updates leave alone once they are seeded
 /// @param filePaths paths in the volume that are declared as files, where a change in the project replaces a container's change
-/// @param shipment null for a read-only bind, and if an older version deployed the mount
+/// @param shipment null for a read-only bind without untracked files, and if an older version deployed the mount
 public record ProjectMount(
         String source,
         String image,
@@ -66,6 +66,16 @@ public record ProjectMount(
     /// Identifies the files together with the rules by which they are applied.
     public String version() {
         return dataPaths.isEmpty() && filePaths.isEmpty() ? image : image + dataPaths + filePaths;
+    }
+
+    /// See {@link Shipment#sequence}; 0 if unknown.
+    public long sequence() {
+        return shipment == null ? 0 : shipment.sequence();
+    }
+
+    /// Whether it has the files to fill its volume again on another node.
+    public boolean canRefill() {
+        return !seedOnly && !image.isEmpty();
     }
 
     /// The innermost declared path that contains a path of the volume.

@@ -1,16 +1,34 @@
 package belt.model;
 
-/// The deployment that gave a service its version of a writable bind mount.
+import java.util.List;
+
+/// The deployment that gave a service its version of a bind mount.
 ///
-/// @param id unique, so that a node can distinguish a rollback from a new deployment of the same files
+/// @param id unique, so that a node can distinguish a rollback from a new deployment of the same files; empty for a read-only bind
 /// @param checkout identifies the project directory; it survives a rename, and differs for a copy or a new clone at the same path
 /// @param fingerprint a digest of the metadata of the local files; empty unless the source is large
-public record Shipment(String id, String project, String checkout, String fingerprint) {
-    public Shipment(String id, String project, String checkout) {
-        this(id, project, checkout, "");
+/// @param sequence greater than that of the volume's other shipments when this one was planned
+/// @param untracked files of a read-only bind that Git does not track, relative to the source
+public record Shipment(
+        String id,
+        String project,
+        String checkout,
+        String fingerprint,
+        long sequence,
+        List<String> untracked) {
+    public Shipment {
+        untracked = List.copyOf(untracked);
     }
 
-    public Shipment withFingerprint(String other) {
-        return new Shipment(id, project, checkout, other);
+    public Shipment(String id, String project, String checkout) {
+        this(id, project, checkout, "", 0, List.of());
+    }
+
+    public Shipment forVolume(String newFingerprint, long newSequence) {
+        return new Shipment(id, project, checkout, newFingerprint, newSequence, List.of());
+    }
+
+    public Shipment forReadOnly(List<String> files) {
+        return new Shipment("", project, checkout, "", 0, files);
     }
 }

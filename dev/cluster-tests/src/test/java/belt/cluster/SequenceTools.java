@@ -125,6 +125,12 @@ final class SequenceTools {
                 Files.writeString(file, edit.text() + "\n");
             }
         }
+        // belt asks Git which files of a read-only mount another checkout may remove.
+        if (edit.path().startsWith("conf/")) {
+            for (Path each : directories().subList(1, 3)) {
+                shell("git init -q %1$s && git -C %1$s add conf".formatted(work.relativize(each)));
+            }
+        }
         if (!edit.isTracked()) {
             checkouts.getFirst().ownEdits().add(edit.pathInContainer());
             checkouts.getLast().ownEdits().remove(edit.pathInContainer());

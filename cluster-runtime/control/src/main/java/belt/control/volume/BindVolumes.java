@@ -47,7 +47,7 @@ public final class BindVolumes {
         return view.services().stream()
                 .flatMap(service -> service.spec().container().projectMounts().stream())
                 .filter(mount -> mount.source().equals(volume))
-                .noneMatch(mount -> mount.seedOnly() || mount.image().isEmpty());
+                .allMatch(ProjectMount::canRefill);
     }
 
     private static boolean isLostAndReplaceable(View view, VolumeClaim claim) {

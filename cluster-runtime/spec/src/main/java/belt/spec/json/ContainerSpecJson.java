@@ -261,7 +261,9 @@ final class ContainerSpecJson {
                 shipment.text("ID"),
                 shipment.text("Project"),
                 shipment.text("Checkout"),
-                shipment.text("Fingerprint"));
+                shipment.text("Fingerprint"),
+                shipment.number("Sequence"),
+                shipment.texts("Untracked"));
     }
 
     private static void projectMount(JsonWriter out, ProjectMount files) {
@@ -281,6 +283,8 @@ final class ContainerSpecJson {
                             members.text("Project", shipment.project());
                             members.text("Checkout", shipment.checkout());
                             members.textIfAny("Fingerprint", shipment.fingerprint());
+                            members.number("Sequence", shipment.sequence());
+                            members.textsIfAny("Untracked", shipment.untracked());
                         });
             }
         });

@@ -80,9 +80,18 @@ final class BindContents {
         BindImage image = reader.read(bind, root, false);
         ProjectMount mount =
                 findUnchanged(path, image)
-                        .orElse(
-                                new ProjectMount(
-                                        path, image.reference(), false, bind.project().toString()));
+                        .orElseGet(() -> {
+                            List<String> untracked = UntrackedFiles.among(root, image.files());
+                            return new ProjectMount(
+                                            path,
+                                            image.reference(),
+                                            false,
+                                            bind.project().toString())
+                                    .withShipment(
+                                            untracked.isEmpty()
+                                                    ? null
+                                                    : shipment.forReadOnly(untracked));
+                        });
         Optional<ProjectMount> kept =
                 binds.stream()
                         .flatMap(each -> state.findDeployed(each.service(), path).stream())
@@ -119,7 +128,17 @@ final class BindContents {
                                         || (wanted.image().isEmpty()
                                                 && !own.seedOnly()
                                                 && state.hasImage().test(own.image()))))
+                .filter(own -> wanted.sequence() == 0 || !isSuperseded(own))
                 .orElse(wanted);
+    }
+
+    /// Whether another service has since put other files into the volume.
+    private boolean isSuperseded(ProjectMount own) {
+        return state.findNewest(own.source())
+                .filter(newest ->
+                        newest.sequence() > own.sequence()
+                                && !newest.version().equals(own.version()))
+                .isPresent();
     }
 
     private ProjectMount planVolume(Bind user, Path root) {
@@ -338,7 +357,12 @@ final class BindContents {
                 origin(bind, unchanged),
                 unchanged.map(ProjectMount::dataPaths).orElse(data),
                 files,
-                format1 ? null : shipment.withFingerprint(image.fingerprint()));
+                format1
+                        ? null
+                        : shipment.forVolume(
+                                image.fingerprint(),
+                                state.findNewest(volume).map(ProjectMount::sequence).orElse(0L)
+                                        + 1));
     }
 
     /// A mount that leaves the volume's content as it is.

@@ -18,6 +18,7 @@ import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -73,6 +74,15 @@ public final class BindImage {
 
     String fingerprint() {
         return tree.fingerprint();
+    }
+
+    /// The local paths of the files and links inside the source.
+    List<Path> files() {
+        return tree.entries().entrySet().stream()
+                .filter(each -> each.getValue().type() != TarEntry.Type.DIRECTORY)
+                .map(Map.Entry::getKey)
+                .filter(path -> !path.equals(root) && !tree.isMountPoint(path))
+                .toList();
     }
 
     Set<Path> seeds() {

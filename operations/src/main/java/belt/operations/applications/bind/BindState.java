@@ -11,6 +11,7 @@ import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -171,6 +172,11 @@ public record BindState(
     /// What the services that mount a volume have put into it.
     Optional<ProjectMount> findDeployed(String volume) {
         return deployed(volume).findFirst();
+    }
+
+    /// The version of a volume's files that was deployed last.
+    Optional<ProjectMount> findNewest(String volume) {
+        return deployed(volume).max(Comparator.comparingLong(ProjectMount::sequence));
     }
 
     Stream<ProjectMount> deployed(String volume) {

@@ -2,9 +2,12 @@ package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
+import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.VolumeIdentity;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ final class DataForecast {
     private final Workload workload;
     private final ForecastClaims claims;
     private final Set<Relocation.Data> data = new LinkedHashSet<>();
+    private final Set<String> recreated = new HashSet<>();
     private @Nullable Map<String, NodeVolumes> reports;
 
     DataForecast(ClusterClient client, Workload workload, ForecastClaims claims) {
@@ -37,7 +41,8 @@ final class DataForecast {
         PlannedService service = workload.find(task.serviceId()).orElseThrow();
         if (task.nodeId().equals(node.key())) { // else only this forecast has put it there
             task.mounts(service.name(), node.name())
-                    .filter(mount -> !isMoved(mount, service, node))
+                    .filter(mount ->
+                            !recreated.contains(mount.source()) && !isMoved(mount, service, node))
                     .forEach(mount -> leave(mount, service.name(), node));
         }
     }
@@ -82,17 +87,40 @@ final class DataForecast {
 
     /// Whether a node still has the data that a claim left behind when it was reassigned without a copy.
     private boolean hasOtherData(PlannedNode node, ClaimSummary claim) {
-        if (reports == null) {
-            reports = client.volumes().reported();
-        }
         VolumeIdentity claimed = claim.identity();
         return claimed != null
-                && reports.getOrDefault(node.key(), NodeVolumes.NONE)
+                && report(node)
                         .find(claim.volume())
                         .filter(copy -> !copy.empty())
                         .filter(copy ->
                                 copy.identity() == null
                                         || !copy.identity().id().equals(claimed.id()))
                         .isPresent();
+    }
+
+    /// Releases the claims that the leader abandons when their node is down.
+    void failOver(PlannedNode node) {
+        for (VolumeGroup group : claims.groupsOn(node)) {
+            if (group.volumes().stream().allMatch(volume -> canRecreate(volume, group, node))) {
+                group.volumes().forEach(claims::release);
+                recreated.addAll(group.volumes());
+            }
+        }
+    }
+
+    private boolean canRecreate(String volume, VolumeGroup group, PlannedNode node) {
+        return volume.contains(ProjectMount.VOLUME_INFIX)
+                && report(node).find(volume).filter(LocalVolume::isReplaceable).isPresent()
+                && group.services().stream()
+                        .flatMap(service -> service.spec().container().projectMounts().stream())
+                        .filter(mount -> mount.source().equals(volume))
+                        .allMatch(ProjectMount::canRefill);
+    }
+
+    private NodeVolumes report(PlannedNode node) {
+        if (reports == null) {
+            reports = client.volumes().reported();
+        }
+        return reports.getOrDefault(node.key(), NodeVolumes.NONE);
     }
 }

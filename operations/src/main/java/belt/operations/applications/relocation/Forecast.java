@@ -52,10 +52,16 @@ public final class Forecast {
         return new Forecast(client);
     }
 
-    /// Nodes lose their tasks, and stay in the cluster: they are drained, or their machines are stopped.
+    /// Nodes lose their tasks, and stay in the cluster.
     public Forecast drain(Collection<NodeSummary> those) {
         those.forEach(node -> nodes.drain(node.id()));
         return this;
+    }
+
+    /// Nodes go down. Unlike a drain, this lets other nodes recreate unchanged bind-mounted files.
+    public Forecast stop(Collection<NodeSummary> those) {
+        those.forEach(node -> data.failOver(PlannedNode.of(node)));
+        return drain(those);
     }
 
     /// Groups of nodes lose their tasks one after the other, and each is back before the next one.

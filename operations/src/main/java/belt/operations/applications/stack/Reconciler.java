@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.setting.RunState;
 import belt.operations.access.api.SpecDiff;
@@ -23,9 +24,21 @@ public final class Reconciler {
         /// The removed and added values, a line each; empty if nothing changes.
         public List<Phrase> lines() {
             List<Phrase> lines = SpecDiff.lines(withoutMarks(live), withoutMarks(spec));
+            if (lines.isEmpty()
+                    && spec.container().projectMounts().stream().anyMatch(this::isShippedAgain)) {
+                return List.of(
+                        Phrase.of("service.ship-again", "apply its bind-mounted files again"));
+            }
             return lines.isEmpty() && spec.runState().isStartOf(live.runState())
                     ? List.of(ServiceStep.UpdateService.START)
                     : lines;
+        }
+
+        private boolean isShippedAgain(ProjectMount mount) {
+            return live.container().projectMounts().stream()
+                    .anyMatch(old ->
+                            old.source().equals(mount.source())
+                                    && old.sequence() < mount.sequence());
         }
 
         /// The same difference in a few words for each setting.

@@ -193,6 +193,7 @@ public final class RollbackPlanner {
         for (ServiceSummary other : live.services()) {
             for (ProjectMount mount : other.spec().container().projectMounts()) {
                 if (mount.shipment() != null
+                        && mount.source().contains(ProjectMount.VOLUME_INFIX)
                         && !mount.shipment().project().equals(stack)
                         && spec.container().projectMounts().stream()
                                 .anyMatch(own -> own.source().equals(mount.source()))) {

@@ -33,7 +33,7 @@ public final class Outage {
 
     /// They stay down.
     public Relocation ofStop() throws InterruptedException {
-        return forecast(each -> each.drain(managers.nodesOf(machines)));
+        return forecast(each -> each.stop(managers.nodesOf(machines)));
     }
 
     /// They come back, but perhaps only after the leader has given their tasks to others.
