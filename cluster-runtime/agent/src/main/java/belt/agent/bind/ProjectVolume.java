@@ -82,7 +82,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                     originals.put(entry.path(), ANY_CHECKOUT);
                     if (!entry.isDirectory() && databases.find(entry.path()).isPresent()) {
                         continue; // As part of the base, it would count as unused and could be
-                                  // replaced.
+                        // replaced.
                     }
                 } else if (conflicts.size() < FileConflict.MAX_REPORTED) {
                     conflicts.add(new FileConflict(entry.path(), ""));
