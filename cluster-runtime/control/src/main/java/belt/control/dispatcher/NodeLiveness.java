@@ -175,6 +175,7 @@ final class NodeLiveness {
 
     void seen(NodeId id, long nowNanos) {
         awaited.remove(id);
+        restarts.heard(id);
         Long before = lastSeen.put(id, nowNanos);
         if (before != null) {
             delays.arrived(id, nowNanos - before - longestPeriod.toNanos(), nowNanos);

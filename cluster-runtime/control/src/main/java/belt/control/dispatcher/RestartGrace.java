@@ -15,23 +15,30 @@ final class RestartGrace {
     /// An announcement that a killed belt has left behind must not delay the notice of a failure for ever.
     static final Duration VALID = Duration.ofMinutes(15);
 
-    private record Announced(String value, long atNanos) {}
+    private record Announced(String value, long atNanos, boolean withdrawn) {}
 
     private final Map<NodeId, Announced> announced = new HashMap<>();
 
     /// How long a node may be silent. Called for each node at each check, which is how an announcement's age is known.
     long nanos(Node node, long usualNanos, long nowNanos) {
         String value = node.spec().operations().restart();
-        if (value == null) {
-            return usualNanos;
-        }
         Announced first = announced.get(node.id());
-        if (first == null || !first.value().equals(value)) {
-            first = new Announced(value, nowNanos);
+        if (value != null && (first == null || first.withdrawn() || !first.value().equals(value))) {
+            first = new Announced(value, nowNanos, false);
             announced.put(node.id(), first);
+        } else if (first == null) {
+            return usualNanos;
+        } else if (value == null) {
+            announced.put(node.id(), new Announced(first.value(), first.atNanos(), true));
         }
         boolean valid = nowNanos - first.atNanos() < VALID.toNanos();
         return valid ? Math.max(usualNanos, GRACE.toNanos()) : usualNanos;
+    }
+
+    /// An upgrade withdraws its announcement when the new beltd answers, which can be before that beltd has a session. The grace
+    /// therefore lasts until the node's next message.
+    void heard(NodeId id) {
+        announced.computeIfPresent(id, (_, each) -> each.withdrawn() ? null : each);
     }
 
     void forget(NodeId id) {

@@ -191,6 +191,20 @@ class NodeLivenessTest {
     }
 
     @Test
+    void aWithdrawnAnnouncementProtectsTheNodeUntilItIsHeard() {
+        announceRestart();
+        beSilent();
+        setLabels(Map.of());
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        greet();
+        liveness.seen(id, now);
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
     void anAnnouncementThatWasLeftBehindExpires() {
         announceRestart();
         pass(RestartGrace.VALID, () -> liveness.seen(id, now));
@@ -259,9 +273,12 @@ class NodeLivenessTest {
     }
 
     private void announceRestart() {
+        setLabels(Map.of("belt.restarting", "1"));
+    }
+
+    private void setLabels(Map<String, String> labels) {
         Node node = cluster.node(id);
-        var spec =
-                new NodeSpec("", Map.of("belt.restarting", "1"), node.role(), Availability.ACTIVE);
+        var spec = new NodeSpec("", labels, node.role(), Availability.ACTIVE);
         cluster.log
                 .propose(List.of(new Action.SetNodeSpec(id, spec, node.meta().version())))
                 .join();
