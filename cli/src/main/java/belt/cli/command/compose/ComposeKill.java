@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.swarm.TaskConsole;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.core.BeltException;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.ProjectLifecycle;
 import java.time.Duration;
@@ -45,13 +46,7 @@ final class ComposeKill implements Command {
         var selected = ServiceSelection.of(call, project, ServiceSelection.Related.NONE);
         call.out().expectResults();
         if (call.get(signal).matches("(?i)(SIG)?KILL|9")) {
-            selected.deployed()
-                    .lifecycle()
-                    .stop(
-                            ProjectLifecycle.stoppable(selected.manager(), selected.services()),
-                            selected.graph(),
-                            Duration.ZERO,
-                            selected.report(call, "killed"));
+            kill(call, selected);
             return Exit.DONE;
         }
         for (ServiceSummary service : selected.services().reversed()) {
@@ -70,5 +65,32 @@ final class ComposeKill implements Command {
             }
         }
         return Exit.DONE;
+    }
+
+    /// A stop alone would send the stop signal first, even without a grace period. It follows at once to prevent a restart, and also
+    /// ends the containers that the signal did not reach.
+    private static void kill(Call call, ServiceSelection selected) throws InterruptedException {
+        List<ServiceSummary> services =
+                ProjectLifecycle.stoppable(selected.manager(), selected.services());
+        for (ServiceSummary service : services.reversed()) {
+            for (TaskSummary task :
+                    DeployedProject.tasks(selected.manager(), service)
+                            .filter(each -> each.running() && !each.stranded())
+                            .toList()) {
+                try {
+                    TaskConsole.node(call, task).processes().signal(task.containerId(), "SIGKILL");
+                } catch (BeltException e) {
+                    call.out().detail("cannot signal task " + task.id() + ": " + e.getMessage());
+                }
+            }
+            selected.manager()
+                    .services()
+                    .change(
+                            service.id(),
+                            spec -> spec.withRunState(spec.runState().stop(Duration.ZERO)));
+        }
+        selected.deployed()
+                .lifecycle()
+                .stop(services, selected.graph(), Duration.ZERO, selected.report(call, "killed"));
     }
 }
