@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ComposeSequenceIT {
     private static final Path REPORTS = Path.of("target/compose-sequences").toAbsolutePath();
     private static final int STEPS = Integer.getInteger("belt.compose.steps", 20);
-    private static final int CONCURRENT_SEQUENCES = 10;
+    private static final int CONCURRENT_SEQUENCES = 2 * Runtime.getRuntime().availableProcessors();
 
     @TempDir static Path directory;
 
