@@ -100,6 +100,18 @@ class ComposeScriptsTest {
     }
 
     @Test
+    void aServiceOfAnInactiveProfileIsNotTakenForARenamedOne() throws IOException {
+        try (ServedWorld world = ServedWorld.in(folder, 1)) {
+            BeltRun run = world.run();
+            write(
+                    "web: {image: hello, volumes: ['data:/data']}\ntool: {image: hello, volumes: ['data:/data'], profiles: [extra]}");
+            compose(run, 0, "up -d tool");
+            compose(run, 0, "up -d");
+            assertThat(compose(run, 0, "ps --services").lines()).containsExactly("tool", "web");
+        }
+    }
+
+    @Test
     void upEndsWithTheExitCodeOfAService() throws IOException {
         try (ServedWorld world = ServedWorld.in(folder, 1)) {
             BeltRun run = world.run();

@@ -25,14 +25,19 @@ import java.util.stream.Stream;
 /// @param notices warnings for the operator
 public record ClaimPlan(
         Map<String, ServiceSpec> specs, List<StackStep> steps, List<String> notices) {
+    /// @param inactive the services that the file defines, but whose profiles are not enabled
     /// @throws BeltException.Refused see {@link ClaimChecks}
     public static ClaimPlan of(
             StackSpec stack,
             VolumeState state,
             StackPlan.Leftovers leftovers,
-            List<String> removedByCaller) {
+            List<String> removedByCaller,
+            Set<String> inactive) {
         ClaimPlan plan =
-                of(ClaimRequest.of(stack, state, leftovers).alsoRemoving(removedByCaller), state);
+                of(
+                        ClaimRequest.of(stack, state, leftovers).alsoRemoving(removedByCaller),
+                        state,
+                        inactive);
         var specs = new LinkedHashMap<>(plan.specs());
         // The file must not become the owner of claims that it did not set.
         state.services().stream()
@@ -43,8 +48,12 @@ public record ClaimPlan(
 
     /// @throws BeltException.Refused see {@link ClaimChecks}
     public static ClaimPlan of(ClaimRequest request, VolumeState state) {
+        return of(request, state, Set.of());
+    }
+
+    private static ClaimPlan of(ClaimRequest request, VolumeState state, Set<String> inactive) {
         var defaults = new DefaultClaims(request, state);
-        return plan(request, defaults.services(), defaults.notices(), state);
+        return plan(request, defaults.services(), defaults.notices(), inactive, state);
     }
 
     /// For a service that is created or updated on its own, without default claims.
@@ -56,6 +65,7 @@ public record ClaimPlan(
                 ClaimRequest.of(services.getFirst()),
                 services,
                 List.of(),
+                Set.of(),
                 services.getFirst().used().isEmpty()
                         ? VolumeState.EMPTY
                         : VolumeState.read(manager, manager.services().list(), List.of(spec)));
@@ -77,6 +87,7 @@ public record ClaimPlan(
             ClaimRequest request,
             List<ServiceVolumes> services,
             List<String> unclaimed,
+            Set<String> inactive,
             VolumeState state) {
         var steps = new ArrayList<StackStep>();
         var notices = new ArrayList<>(unclaimed);
@@ -122,6 +133,10 @@ public record ClaimPlan(
                 .forEach(name ->
                         steps.add(
                                 step(name, VolumeGroup.around(name, List.of(), services), state)));
+        List<ServiceVolumes> undefined =
+                request.others(state).stream()
+                        .filter(other -> !inactive.contains(other.service()))
+                        .toList();
         var specs = new LinkedHashMap<String, ServiceSpec>();
         for (ServiceVolumes service : services) {
             specs.put(service.service(), service.spec());
@@ -129,8 +144,7 @@ public record ClaimPlan(
                     service.exclusiveMounts().stream()
                             .filter(mount -> claimed.contains(mount.volume()))
                             .toList();
-            exclusive.forEach(
-                    mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
+            exclusive.forEach(mount -> checks.requireNoPredecessor(service, mount, undefined));
             checks.requireSingleWriter(service, request, claimed);
             if (request.origin() == ClaimRequest.Origin.COMMAND
                     || !service.spec().dialect().has(Dialect.Rule.CONFIRMED_DATA_CHANGES)) {

@@ -158,7 +158,8 @@ public final class StackPlanner {
             VolumeState state,
             StackPlan.Leftovers leftovers,
             List<String> removedByCaller) {
-        ClaimPlan claims = ClaimPlan.of(stack, state, leftovers, removedByCaller);
+        ClaimPlan claims =
+                ClaimPlan.of(stack, state, leftovers, removedByCaller, project.inactive());
         claims.notices().forEach(out::warnOnce);
         return claims;
     }

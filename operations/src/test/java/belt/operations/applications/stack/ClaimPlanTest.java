@@ -45,7 +45,8 @@ class ClaimPlanTest {
     }
 
     private ClaimPlan plan(String services, String volume, VolumeState state) {
-        return ClaimPlan.of(stack(services, volume), state, StackPlan.Leftovers.KEEP, List.of());
+        return ClaimPlan.of(
+                stack(services, volume), state, StackPlan.Leftovers.KEEP, List.of(), Set.of());
     }
 
     private static VolumeState running(Map<String, ServiceSpec> specs, String... copies) {
@@ -187,7 +188,8 @@ class ClaimPlanTest {
                                         stack("b: {DATA}", ""),
                                         state,
                                         StackPlan.Leftovers.PRUNE,
-                                        List.of())))
+                                        List.of(),
+                                        Set.of())))
                 .containsExactly("shop_data");
     }
 
@@ -221,7 +223,8 @@ class ClaimPlanTest {
                           b: {image: x, volumes: ['dumps:/dumps']}
                         volumes: {data: {name: 'd{{.Task.Slot}}'}, dumps: {}}
                         """);
-        assertThatThrownBy(() -> ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP, List.of()))
+        assertThatThrownBy(() ->
+                        ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP, List.of(), Set.of()))
                 .hasMessageContainingAll("d1 is on n1", "d2 is on n2");
     }
 }
