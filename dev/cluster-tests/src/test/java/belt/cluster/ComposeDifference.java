@@ -8,7 +8,7 @@ enum ComposeDifference {
             "\\S+ container: Compose kept, belt new"),
     CHECKOUTS(
             "All checkouts of a project share its bind-mounted data. A file is not removed from a writable mount because another checkout"
-                    + " lacks it."),
+                    + " lacks it, but deploying from that checkout restarts the containers with the mount."),
     BUILDS("`up` and `run` always behave as if you had passed `--build`."),
     CONSENT(
             "A command that deletes data, or switches a service to other data, asks first. In a script, add `-y --accept-risk data-loss`."),

@@ -45,7 +45,9 @@ sealed interface SequenceAction {
     record RenameDirectory(String name) implements SequenceAction {}
 
     /// Continues in the project's other checkout.
-    record SwitchCheckout() implements SequenceAction {}
+    ///
+    /// @param services those with a writable bind mount
+    record SwitchCheckout(Set<String> services) implements SequenceAction {}
 
     /// Records that an edit has given these services other volumes.
     record SwitchData(Set<String> services) implements SequenceAction {}

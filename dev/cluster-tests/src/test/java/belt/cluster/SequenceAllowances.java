@@ -33,6 +33,9 @@ final class SequenceAllowances {
     private final Set<String> deletedPaths = new HashSet<>();
     private boolean secondCheckoutUsed;
 
+    /// The services with a writable bind mount that have not been deployed since the checkout changed.
+    private final Set<String> fromOtherCheckout = new HashSet<>();
+
     void edited(Edit edit) {
         edit.readers()
                 .forEach(service ->
@@ -42,7 +45,8 @@ final class SequenceAllowances {
         }
     }
 
-    void switchedCheckout() {
+    void switchedCheckout(Set<String> services) {
+        fromOtherCheckout.addAll(services);
         secondCheckoutUsed = true;
     }
 
@@ -60,6 +64,8 @@ final class SequenceAllowances {
     /// @param elsewhere the container paths of files whose latest version is only in the other checkout
     void deployed(Set<String> services, Set<String> elsewhere) {
         switchedData.removeAll(services);
+        services.stream().filter(fromOtherCheckout::contains).forEach(restartable::add);
+        fromOtherCheckout.removeAll(services);
         for (MountedFile file : Set.copyOf(undeployedEdits)) {
             if (services.contains(file.service()) && !elsewhere.contains(file.path())) {
                 undeployedEdits.remove(file);

@@ -132,9 +132,9 @@ final class SequenceComparison {
                     tools.shell("publish " + version + " " + tag);
             case SequenceAction.RenameDirectory(var name) -> tools.rename(name);
             case SequenceAction.SwitchData(var services) -> allowances.switchedData(services);
-            case SequenceAction.SwitchCheckout() -> {
+            case SequenceAction.SwitchCheckout(var services) -> {
                 tools.switchCheckout();
-                allowances.switchedCheckout();
+                allowances.switchedCheckout(services);
             }
             case MachineEvent.PRUNE -> compare(PATIENCE, _ -> true);
             case MachineEvent.REBOOT -> {

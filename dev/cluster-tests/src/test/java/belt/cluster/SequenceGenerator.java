@@ -169,7 +169,11 @@ final class SequenceGenerator {
                 yield "send SIG%s to %s".formatted(crash.signal(), crash.service());
             }
             case 10 -> {
-                actions.add(new SequenceAction.SwitchCheckout());
+                actions.add(
+                        new SequenceAction.SwitchCheckout(
+                                project.namesOf(service ->
+                                        service.mounts.containsValue("./site")
+                                                || service.mounts.containsValue("./data"))));
                 yield usuallyUp("switch checkout");
             }
             case 11 -> oneIn(3) ? rollBack() : renameProject();
