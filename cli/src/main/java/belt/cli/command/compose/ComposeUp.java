@@ -104,7 +104,7 @@ final class ComposeUp implements Command {
                 call.has(noRecreate)
                         ? planned.project().selectWithoutChanges(services)
                         : planned.project().select(services);
-        if (call.has(deploy.noBuild) && !plan.builds().isEmpty()) {
+        if (deploy.forbidsBuilds(call) && !plan.builds().isEmpty()) {
             throw new BeltException.OperationFailed(
                             ImageProblem.UNKNOWN,
                             "--no-build: the image of "

@@ -59,6 +59,11 @@ final class DeployOptions {
         return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
     }
 
+    /// Ignores `BELT_NO_BUILD`, which tells the launcher not to build belt itself.
+    boolean forbidsBuilds(Call call) {
+        return call.given(noBuild) && call.has(noBuild);
+    }
+
     /// @param targets the services on the command line
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
     /// @param overrides applies the command line to the files
@@ -93,7 +98,7 @@ final class DeployOptions {
         }
         if (call.has(build)) {
             application = application.withSpec(PublishedImages.ignore(application.spec()));
-        } else if (call.has(noBuild)) {
+        } else if (forbidsBuilds(call)) {
             application =
                     application.withSpec(PublishedImages.avoidBuilds(manager, application.spec()));
         }
