@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 /// One short seed of `dev/data-faults`, with steps that are chosen to cover the most in two minutes.
 @Tag("slow")
 class DataFaultsIT {
-    private static final String STEPS = "docker-deploy,move+power-loss,backup/backup,restore";
+    private static final String STEPS =
+            "docker-deploy@database,move+power-loss@database,backup/backup@project,restore@database";
 
     /// With this seed the database is updated start-first, the target of the move loses power late in it, and the database
-    /// is restored to the other engine.
+    /// is restored to the other engine. The adopted Compose project is on the node that loses power.
     private static final String SEED = "166";
 
     @Test

@@ -84,9 +84,22 @@ final class Actions {
         return new Action("belt" + DEPLOY, replaced);
     }
 
-    private Action.Work expectNewContainer(DataSet data) throws IOException {
+    Action.Work expectNewContainer(DataSet data) throws IOException {
         Container old = cluster.workloads.clients(data).getFirst().container();
         return () -> Checks.require(!old.isRunning(), old.workload() + " was not restarted");
+    }
+
+    /// Kills a container's processes. The service must come back by itself.
+    Action crash(DataSet data) throws IOException {
+        return new Action(
+                "kill -KILL "
+                        + cluster.workloads
+                                .clients(data)
+                                .getFirst()
+                                .container()
+                                .process()
+                                .getFileName(),
+                expectNewContainer(data));
     }
 
     Action drain(DataSet data, String node) {
@@ -128,7 +141,7 @@ final class Actions {
                     () ->
                             Files.isSameFile(
                                     client.container().file("data"),
-                                    cluster.machines.volume(node, data.volume)));
+                                    cluster.machines.data(node, data)));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The cluster under test: a manager and two workers, one with each engine, that run the stack `app`.
+/// The cluster under test: a manager and two workers, one with each engine, that run the stack `app` and the Compose project `shop`.
 final class Cluster {
     static final String MANAGER = "manager";
 
@@ -64,6 +64,10 @@ final class Cluster {
         Path compose = shell.directory.resolve("compose.yaml");
         Files.writeString(
                 compose, Files.readString(compose).replace("build: image", "image: " + image));
+        shell.export("IMAGE", image);
+        machines.ssh(
+                otherWorker(nodeOf(DataSet.DATABASE)),
+                Files.readString(shell.resources.resolve("existing-project.sh")));
         workloads.start();
         machines.sync();
         shell.reset();
@@ -166,7 +170,7 @@ final class Cluster {
             int replicas = (int) service.number("Spec", "Mode", "Replicated", "Replicas");
             String name = service.text("Spec", "Name");
             String update = service.text("UpdateStatus", "State");
-            if (name.startsWith("app_")
+            if (name.matches("(app|shop)_.*")
                     && (update.matches("updating|rollback_started")
                             || !states.equals(Collections.nCopies(replicas, "running/running")))) {
                 throw new IOException(name + " has the tasks " + states + " " + update);

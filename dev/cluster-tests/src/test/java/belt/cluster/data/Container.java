@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /// A running container of a workload, found in the host's process table. What the cluster believes plays no part.
 ///
-/// @param workload `db`, `mapped` or `journal`
+/// @param workload `db`, `mapped`, `journal` or `sqlite`
 /// @param process the directory of its first process in `/proc`
 record Container(String workload, Path process) {
     private static final String COMMAND = "sh\0/workload.sh\0";

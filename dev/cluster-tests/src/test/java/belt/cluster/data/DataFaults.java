@@ -85,6 +85,9 @@ public final class DataFaults {
         try {
             long began = System.nanoTime();
             cluster.create();
+            long adoption = System.nanoTime();
+            runner.adoptProject();
+            System.out.printf("project adopted in %.0f s%n", secondsSince(adoption));
             runner.backUpAll();
             System.out.printf("cluster created and backed up in %.0f s%n", secondsSince(began));
             for (; index < seeds.size(); index++) {

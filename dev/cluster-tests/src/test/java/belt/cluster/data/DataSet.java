@@ -7,7 +7,9 @@ enum DataSet {
     /// One service with two volumes: PostgreSQL's tables and its write-ahead log.
     DATABASE("app_data"),
     /// Two services with one volume: a memory-mapped writer and an appending one.
-    FILES("app_files");
+    FILES("app_files"),
+    /// An adopted Compose project: SQLite in a bind mount, and a writable configuration file that has no backup.
+    PROJECT("shop_bind-data-store");
 
     /// The volume that commands name.
     final String volume;
@@ -17,11 +19,15 @@ enum DataSet {
     }
 
     List<String> workloads() {
-        return this == DATABASE ? List.of("db") : List.of("mapped", "journal");
+        return switch (this) {
+            case DATABASE -> List.of("db");
+            case FILES -> List.of("mapped", "journal");
+            case PROJECT -> List.of("sqlite");
+        };
     }
 
     String service() {
-        return "app_" + workloads().getFirst();
+        return (this == PROJECT ? "shop_" : "app_") + workloads().getFirst();
     }
 
     DataSet other() {

@@ -51,6 +51,15 @@ final class Machines {
         return disk(name).resolve("docker/volumes/" + volume + "/_data");
     }
 
+    /// The directory that the containers of a data set see as `/data`.
+    Path data(String name, DataSet data) throws IOException, InterruptedException {
+        if (data != DataSet.PROJECT) {
+            return volume(name, data.volume);
+        }
+        Path content = volume(name, data.volume).resolve("content");
+        return Files.isSymbolicLink(content) ? root(name).resolve("srv/shop/store") : content;
+    }
+
     /// Creates a bare machine. This clone's belt does that, since an older one lacks the image.
     void create(String name, boolean currentEngine) throws Exception {
         if (mounts.isEmpty()) {

@@ -9,6 +9,7 @@ enum Operation {
     SCALE(2),
     ROLLBACK(2),
     REDEPLOY(1),
+    CRASH(1),
     DRAIN(1),
     REBALANCE(1),
     MOVE(4),

@@ -40,7 +40,8 @@ final class Schedule {
                                     ? List.of(first, pick(random, first.companions()))
                                     : List.of(first),
                             faulty ? pick(random, first.faults()) : Fault.NONE,
-                            random.nextLong()));
+                            random.nextLong(),
+                            null));
         }
         return steps;
     }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -15,6 +16,13 @@ import java.util.stream.Stream;
 /// when it is repeated: refusing everything does not pass.
 final class StepRunner {
     private static final int EXIT_BUG = 70;
+    private static final List<DataSet> DATA_SETS =
+            List.of(
+                    DataSet.DATABASE,
+                    DataSet.DATABASE,
+                    DataSet.PROJECT,
+                    DataSet.FILES,
+                    DataSet.PROJECT);
 
     /// @param details the choices that the step's seed led to
     /// @param exitCodes of the first attempt of each operation
@@ -27,6 +35,7 @@ final class StepRunner {
     private final Shell shell;
     private final Actions actions;
     private final NodeActions nodeActions;
+    private final ProjectActions project;
     private final FaultInjector injector;
 
     /// How long each command last took without a fault. Faults are spread over this time.
@@ -37,7 +46,12 @@ final class StepRunner {
         shell = cluster.shell;
         actions = new Actions(cluster);
         nodeActions = new NodeActions(cluster, actions);
+        project = new ProjectActions(cluster, actions);
         injector = new FaultInjector(cluster);
+    }
+
+    void adoptProject() throws Exception {
+        actions.complete(project.adopt());
     }
 
     /// Backs up all data sets at the same time. On a new cluster, they race to create the repository.
@@ -56,7 +70,7 @@ final class StepRunner {
         shell.reset();
         var random = new SplittableRandom(step.seed());
         Operation first = step.operations().getFirst();
-        DataSet data = random.nextInt(5) < 3 ? DataSet.DATABASE : DataSet.FILES;
+        DataSet data = Objects.requireNonNullElse(step.data(), Schedule.pick(random, DATA_SETS));
         boolean inPlace =
                 first == Operation.RESTORE && step.operations().size() == 1 && random.nextBoolean();
         Subject subject = subject(data, inPlace);
@@ -82,9 +96,7 @@ final class StepRunner {
         long began = System.nanoTime();
         if (step.fault() == Fault.READ_ERROR) {
             Path file =
-                    cluster.machines
-                            .volume(subject.source(), data.volume)
-                            .resolve(Workloads.STATIC_FILE);
+                    cluster.machines.data(subject.source(), data).resolve(Workloads.STATIC_FILE);
             boolean hit =
                     injector.readError(
                             file,
@@ -133,12 +145,14 @@ final class StepRunner {
     private Action prepare(Operation operation, Subject subject, String order, Step step)
             throws Exception {
         DataSet data = subject.data();
+        boolean compose = data == DataSet.PROJECT;
         return switch (operation) {
-            case DEPLOY -> actions.deploy("belt", data, order);
-            case DOCKER_DEPLOY -> actions.deploy("docker", data, order);
-            case SCALE -> actions.scale(data);
-            case ROLLBACK -> actions.rollback(data, order);
-            case REDEPLOY -> actions.redeploy(data);
+            case DEPLOY -> compose ? project.deploy() : actions.deploy("belt", data, order);
+            case DOCKER_DEPLOY -> actions.deploy("docker", compose ? DataSet.FILES : data, order);
+            case SCALE -> compose ? project.stopAndStart() : actions.scale(data);
+            case ROLLBACK -> compose ? project.rollback() : actions.rollback(data, order);
+            case REDEPLOY -> compose ? project.downAndUp() : actions.redeploy(data);
+            case CRASH -> actions.crash(data);
             case DRAIN -> actions.drain(data, subject.source());
             case REBALANCE -> actions.rebalance(subject.source());
             case MOVE -> actions.move(data, subject.target());

@@ -1,6 +1,7 @@
 package belt.cluster.data;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,17 @@ final class Workloads {
         checkRows();
         for (DataSet data : DataSet.values()) {
             Files.write(staticFile(data), staticContent);
+        }
+        // PostgreSQL may halve its log, after which a restore would ask for a snapshot ID.
+        try (var padding =
+                new RandomAccessFile(
+                        clients(DataSet.DATABASE)
+                                .getFirst()
+                                .container()
+                                .file("wal/padding")
+                                .toFile(),
+                        "rw")) {
+            padding.setLength(8 << 20);
         }
         // the templates are two thirds of the files
         postgres(

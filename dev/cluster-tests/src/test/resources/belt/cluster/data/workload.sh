@@ -1,5 +1,5 @@
 #!/bin/sh
-# The first process of a workload's container. workload.sh db|mapped|journal
+# The first process of a workload's container. workload.sh db|mapped|journal|sqlite
 if [ "$1" = db ]; then
     export PGDATA=/data/pg
     # like the official image, it initializes an empty volume without complaint

@@ -1,9 +1,10 @@
-"""Stores row numbers in /data and acknowledges each one once it is on the disk. writer.py mapped|journal
+"""Stores row numbers in /data and acknowledges each one once it is on the disk. writer.py mapped|journal|sqlite
 
-A request on /tmp/writer.sock is a line with a number, or "list". The image has only Python's built-in modules and mmap.
+A request on /tmp/writer.sock is a line with a number, or "list". The image has only the modules that build-context.sh copies.
 """
 import _signal
 import _socket
+import _sqlite3
 import mmap
 import os
 import sys
@@ -66,6 +67,27 @@ class Journal:
         os.close(self.file)
 
 
+class Sqlite:
+    """A table in WAL mode. The recent rows are only in the log, also after a shutdown."""
+
+    def __init__(self):
+        self.db = _sqlite3.connect("/data/app.db", isolation_level=None)
+        self.db.executescript("""
+            pragma journal_mode=wal; pragma synchronous=full; pragma wal_autocheckpoint=100;
+            create table if not exists rows (id integer primary key)""")
+
+    def add(self, row):
+        self.db.execute("insert into rows values (?)", (row,))
+
+    def list(self):
+        problems = [text for (text,) in self.db.execute("pragma integrity_check") if text != "ok"]
+        return problems or [row for (row,) in self.db.execute("select id from rows")]
+
+    def close(self):
+        if sys.exc_info()[0] is SystemExit:
+            os._exit(0)
+
+
 def serve(store, connection):
     with open(connection) as requests, open(os.dup(connection), "w") as replies:
         for request in requests:
@@ -77,9 +99,11 @@ def serve(store, connection):
 
 
 def main():
-    store = Mapped() if sys.argv[1] == "mapped" else Journal()
+    store = {"mapped": Mapped, "journal": Journal, "sqlite": Sqlite}[sys.argv[1]]()
     _signal.signal(_signal.SIGINT, lambda *_: sys.exit())
     listener = _socket.socket(_socket.AF_UNIX)
+    if os.path.exists("/tmp/writer.sock"):  # the container was restarted
+        os.unlink("/tmp/writer.sock")
     listener.bind("/tmp/writer.sock")
     listener.listen()
     try:
