@@ -306,6 +306,7 @@ class RegistryDeploymentTest {
                 folder.resolve("compose.yaml"),
                 "services: {web: {image: registry.test/web, build: {dockerfile_inline: FROM scratch}}}");
         // This cluster cannot build, so it refuses every plan with a build.
+        run.env.put("BELT_NO_BUILD", "1"); // meant for the launcher
         belt(10, "compose up --dry-run");
         belt(0, "compose up --dry-run --no-build");
         belt(0, "compose pull");
