@@ -181,7 +181,7 @@ final class BuildKeys {
         if (build.get(MISTAKE) instanceof BeltException mistake) {
             throw mistake;
         }
-        if (service.has(PLATFORM)) {
+        if (!service.text(PLATFORM).isEmpty()) {
             build.put("platforms", List.of(service.text(PLATFORM)));
         }
         Object folder = build.remove(FOLDER);

@@ -311,7 +311,7 @@ class ComposeReaderTest {
     void aBuildIsMergedAndGetsArgumentsFromTheEnvironment() {
         Compose compose =
                 read(
-                        "services: {a: {build: {context: app, args: [TAG, UNSET, A=1]}}, b: {build: {target: b}}}",
+                        "services: {a: {build: {context: app, args: [TAG, UNSET, A=1]}}, b: {build: {target: b}, platform: ''}}",
                         "services: {a: {build: {target: web, args: {A: 2}}, platform: linux/arm64}}");
         JsonObject build = compose.content().object("services", "a", "build");
         assertThat(build.members())
@@ -325,6 +325,7 @@ class ComposeReaderTest {
                                 Map.of("TAG", "3", "A", "2"),
                                 "platforms",
                                 List.of("linux/arm64")));
+        assertThat(compose.content().texts("services", "b", "build", "platforms")).isEmpty();
         assertThat(compose.content().text("services", "b", "build", "context"))
                 .isEqualTo(folder.toString());
         assertThat(compose.notices()).isEmpty();
