@@ -30,6 +30,7 @@ import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -190,8 +191,12 @@ final class ComposeRun implements Command {
         boolean unfinished = false;
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
-            BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
+            List<Path> kept =
+                    BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
             for (RunMount mount : local) {
+                task.spec().container().mounts().stream()
+                        .filter(each -> Path.of(each.target()).equals(Path.of(mount.target())))
+                        .forEach(each -> BindConflicts.requireUpdated(each, kept));
                 mount.upload(files(call, task), task);
             }
             try {

@@ -7,6 +7,7 @@ import belt.client.TaskSamples;
 import belt.core.BeltException;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
@@ -24,7 +25,9 @@ public final class BindConflicts {
     private BindConflicts() {}
 
     /// @param services the names of those that were deployed
-    public static void report(ClusterClient manager, Collection<String> services, Reporter out) {
+    /// @return the files that were not updated, each as a path that starts with the name of its volume
+    public static List<Path> report(
+            ClusterClient manager, Collection<String> services, Reporter out) {
         var volumes = new HashMap<String, Path>();
         var nodes = new TreeSet<String>();
         List<ServiceSummary> updated =
@@ -46,7 +49,7 @@ public final class BindConflicts {
                     .forEach(task -> nodes.add(task.nodeId()));
         }
         if (nodes.isEmpty()) {
-            return;
+            return List.of();
         }
         Map<String, NodeVolumes> reports;
         try {
@@ -56,18 +59,39 @@ public final class BindConflicts {
             out.warnOnce(
                     "cannot check whether all files of the bind mounts were updated: "
                             + e.getMessage());
-            return;
+            return List.of();
         }
         if (!reports.keySet().containsAll(nodes)) {
             out.warnOnce(
                     "a node did not report whether it has updated all files of the bind mounts; deploy again to check");
         }
+        var kept = new ArrayList<Path>();
         for (NodeVolumes report : reports.values()) {
             for (LocalVolume volume : report.volumes()) {
                 Path source = volumes.get(volume.name());
                 if (source != null && volume.hasCurrentData()) {
                     describe(source, volume).forEach(out::warnOnce);
+                    volume.conflicts().stream()
+                            .filter(FileConflict::kept)
+                            .forEach(each -> kept.add(Path.of(volume.name(), each.path())));
                 }
+            }
+        }
+        return kept;
+    }
+
+    /// Refuses to give a command another version of a file than the one that its command line names.
+    ///
+    /// @param kept the result of {@link #report}
+    public static void requireUpdated(Mount mount, List<Path> kept) {
+        Path root = Path.of(mount.source(), mount.volume() == null ? "" : mount.volume().subpath());
+        for (Path file : kept) {
+            if (file.startsWith(root)) {
+                throw new BeltException.OperationFailed(
+                        BindProblem.CONFLICT,
+                        "the command was not run, because "
+                                + Path.of(mount.target()).resolve(root.relativize(file))
+                                + " has a container's version instead of yours");
             }
         }
     }

@@ -8,6 +8,9 @@ public enum BindProblem implements ProblemCode {
     UNREADABLE(
             "bind.unreadable",
             "Make the file readable, stop programs that write to it, and deploy again"),
+    CONFLICT(
+            "bind.conflict",
+            "Set x-belt: {bind: files} on the service's mount, or pass a directory that no service mounts"),
     IN_USE("bind.in-use", "Remove the other project, or give this project another name"),
     OPEN_DATABASE(
             "bind.open-database",
