@@ -103,8 +103,8 @@ public final class VolumeCatalog {
         }
         JsonNode labels = container.path("Labels");
         // Labels alone do not identify a task: an image that was committed from one passes them on.
-        if (TaskNames.findOwner(name, labels.path("com.docker.swarm.task.name").asText())
-                .isPresent()) {
+        String taskName = labels.path("com.docker.swarm.task.name").asText();
+        if (name.equals(taskName) || TaskNames.findOwner(name, taskName).isPresent()) {
             return new VolumeWriter(
                     source,
                     name,
