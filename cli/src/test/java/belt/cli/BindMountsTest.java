@@ -6,6 +6,7 @@ import belt.agent.bind.FileUser;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;
 import belt.model.BindStatus;
@@ -367,10 +368,15 @@ class BindMountsTest {
                                                 List.of(),
                                                 status)),
                                 List.of()));
-                api.volumes().survey(List.of(claim.nodeId()));
+                Await.until(
+                        "the forecast follows the report",
+                        () -> {
+                            api.volumes().survey(List.of(claim.nodeId()));
+                            return Forecast.of(api).stop(nodes).result().stranded().size()
+                                    == (unchanged ? 0 : 1);
+                        });
 
                 Relocation stop = Forecast.of(api).stop(nodes).result();
-                assertThat(stop.stranded()).hasSize(unchanged ? 0 : 1);
                 assertThat(stop.data()).isEmpty();
                 assertThat(Forecast.of(api).drain(nodes).result().stranded()).hasSize(1);
             }
