@@ -88,7 +88,8 @@ final class NodeDecoder {
                 "",
                 json.text("BeltSite"),
                 json.text("BeltPublicAddr"),
-                (int) json.number("BeltMTU"));
+                (int) json.number("BeltMTU"),
+                false);
     }
 
     private static EngineDescription engine(JsonObject json) {

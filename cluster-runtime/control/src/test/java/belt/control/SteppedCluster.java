@@ -292,4 +292,13 @@ public final class SteppedCluster {
         return new Action.TaskReport(
                 task.number(), state, clock.instant(), "", error, container, List.of());
     }
+
+    public void announceShutdown(NodeId id, boolean shuttingDown) {
+        Node node = node(id);
+        propose(
+                new Action.DescribeNode(
+                        id,
+                        node.description().withShuttingDown(shuttingDown),
+                        node.status().address()));
+    }
 }

@@ -7,6 +7,7 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.TicketedJoin;
+import belt.daemon.membership.WorkerRole;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
@@ -36,6 +37,9 @@ public final class Daemon implements AutoCloseable {
 
     /// The file of the state's lock.
     static final String LOCK = "lock";
+
+    /// The init system creates this file in the run directory before it stops beltd for a shutdown of the machine.
+    static final String SHUTDOWN = "shutdown";
 
     private final DaemonConfig config;
     private final InstantSource clock;
@@ -152,6 +156,7 @@ public final class Daemon implements AutoCloseable {
             Files.createDirectories(config.stateDir(), secret);
             Files.setPosixFilePermissions(config.stateDir(), secret.value());
             Files.createDirectories(config.runDir());
+            Files.deleteIfExists(config.runDir().resolve(SHUTDOWN));
             Files.writeString(
                     config.runDir().resolve("beltd.pid"), ProcessHandle.current().pid() + "\n");
         } catch (IOException e) {
@@ -184,9 +189,20 @@ public final class Daemon implements AutoCloseable {
         close();
     }
 
+    private static void announceShutdown(WorkerRole worker) {
+        try {
+            worker.announceShutdown();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     @Override
     public void close() {
         joining.close();
+        if (Files.exists(config.runDir().resolve(SHUTDOWN))) {
+            node.worker().ifPresent(Daemon::announceShutdown);
+        }
         background.forEach(Thread::interrupt);
         if (dockerSocket != null) {
             dockerSocket.close();

@@ -58,7 +58,27 @@ public record Node(
 
     /// Whether new tasks may be placed here.
     public boolean usable() {
-        return status.state() == NodeState.READY && spec.availability() == Availability.ACTIVE;
+        return status.state() == NodeState.READY
+                && spec.availability() == Availability.ACTIVE
+                && !description.shuttingDown();
+    }
+
+    /// Whether new connections may go to its containers.
+    public boolean acceptsTraffic() {
+        return status.state() != NodeState.DOWN && !description.shuttingDown();
+    }
+
+    /// Whether it is expected back from a planned shutdown, so that the containers of Compose projects wait for it even while it is down.
+    public boolean isExpectedBack() {
+        return description.shuttingDown()
+                && spec.availability() != Availability.DRAIN
+                && !description.engine().isDead();
+    }
+
+    /// Whether a service's containers have to leave it.
+    public boolean evicts(ServiceSpec service) {
+        return invalid(service.task().runtime())
+                && !(isExpectedBack() && ContainerReuse.appliesTo(service));
     }
 
     /// Whether its tasks of this runtime must run elsewhere: it is down or drained (swarm-semantics §1.7), or they are

@@ -19,6 +19,7 @@ import java.util.List;
 /// @param site the name of its site; empty for the default site
 /// @param publicAddress the address at which other sites reach it; empty if it has none
 /// @param mtu of the interface that has its data path; 0 if unknown
+/// @param shuttingDown whether its machine has announced a shutdown or reboot; the leader clears it if the node stays down
 public record NodeDescription(
         String hostname,
         Platform platform,
@@ -32,7 +33,8 @@ public record NodeDescription(
         String tunnelKey,
         String site,
         String publicAddress,
-        int mtu) {
+        int mtu,
+        boolean shuttingDown) {
     /// The node supports secrets and configs: it stores them as a manager, and passes them to tasks as a worker.
     public static final String FILES = "files";
 
@@ -119,7 +121,8 @@ public record NodeDescription(
                 "",
                 "",
                 "",
-                0);
+                0,
+                false);
     }
 
     /// A node that reports no routes.
@@ -159,7 +162,8 @@ public record NodeDescription(
                 tunnelKey,
                 site,
                 publicAddress,
-                mtu);
+                mtu,
+                shuttingDown);
     }
 
     public NodeDescription withTunnelKey(String other) {
@@ -176,7 +180,8 @@ public record NodeDescription(
                 other,
                 site,
                 publicAddress,
-                mtu);
+                mtu,
+                shuttingDown);
     }
 
     public NodeDescription withLink(Location location, int linkMtu) {
@@ -193,7 +198,26 @@ public record NodeDescription(
                 tunnelKey,
                 location.site(),
                 location.publicAddress(),
-                linkMtu);
+                linkMtu,
+                shuttingDown);
+    }
+
+    public NodeDescription withShuttingDown(boolean other) {
+        return new NodeDescription(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu,
+                other);
     }
 
     /// Its site and its public address.
@@ -230,7 +254,8 @@ public record NodeDescription(
                 tunnelKey,
                 site,
                 publicAddress,
-                mtu);
+                mtu,
+                shuttingDown);
     }
 
     /// Whether its beltd supports a replacement of the cluster's CA.

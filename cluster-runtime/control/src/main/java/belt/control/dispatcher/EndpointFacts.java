@@ -15,7 +15,6 @@ import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.Node;
-import belt.model.NodeState;
 import belt.model.PortConfig;
 import belt.model.PublishMode;
 import belt.model.Service;
@@ -56,7 +55,7 @@ final class EndpointFacts {
     static boolean serves(Task task, Node node) {
         return task.state() == TaskState.RUNNING
                 && !task.desired().after(TaskState.RUNNING)
-                && node.status().state() != NodeState.DOWN;
+                && node.acceptsTraffic();
     }
 
     /// The endpoints of a task on each of its networks; none if it is on no network.
@@ -98,7 +97,7 @@ final class EndpointFacts {
     private static boolean servesPeersEarly(Task task, Node node, View view) {
         return task.state() == TaskState.STARTING
                 && task.desired() == TaskState.RUNNING
-                && node.status().state() != NodeState.DOWN
+                && node.acceptsTraffic()
                 && view.spec(task.serviceId(), task.specVersion())
                         .filter(spec ->
                                 isHostnameAnAlias(spec)
@@ -128,7 +127,7 @@ final class EndpointFacts {
                             plain(container.attachment()),
                             null,
                             names,
-                            node.status().state() != NodeState.DOWN,
+                            node.acceptsTraffic(),
                             tunnelKey(
                                     view.network(container.attachment().network()).orElse(null),
                                     node),

@@ -42,6 +42,7 @@ final class FallbackTasks {
                 || task.desired().after(TaskState.RUNNING)
                 || node(task, view)
                         .filter(node -> node.status().state() == NodeState.DOWN)
+                        .filter(node -> !node.description().shuttingDown())
                         .isEmpty()) {
             remove(task);
             return false;

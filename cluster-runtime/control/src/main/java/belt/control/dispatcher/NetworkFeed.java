@@ -358,7 +358,9 @@ final class NetworkFeed implements EndpointFeed.Networks {
                 !before.dataPath().equals(after.dataPath())
                         || !tunnelKey(before).equals(tunnelKey(after))
                         || !before.description().location().equals(after.description().location())
-                        || isDown(before) != isDown(after);
+                        || isDown(before) != isDown(after)
+                        || before.description().shuttingDown()
+                                != after.description().shuttingDown();
         if (moved) {
             NodeId id = after.id();
             view.tasksOn(id).forEach(task -> taskChanged(task, task, view));

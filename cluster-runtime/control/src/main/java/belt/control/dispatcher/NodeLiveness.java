@@ -43,6 +43,9 @@ final class NodeLiveness {
     /// Heartbeat periods for the first greeting of a node that has joined.
     static final int STARTING_BEATS = 36;
 
+    /// How long a node that announced its shutdown may be down before it counts as lost. A new leader starts this period again.
+    static final Duration REBOOT = Duration.ofMinutes(5);
+
     private final Store store;
     private final Proposer proposer;
     private final DispatcherSettings settings;
@@ -254,6 +257,7 @@ final class NodeLiveness {
                     Duration.ofNanos(allowed(node, grace, nowNanos)));
             down(node.id(), why, nowNanos);
         }
+        expireShutdowns(nowNanos);
         orphan(nowNanos);
         return silent.stream().map(Node::id).toList();
     }
@@ -307,6 +311,33 @@ final class NodeLiveness {
                     proposedDown.remove(id);
                     return null;
                 });
+    }
+
+    private void expireShutdowns(long nowNanos) {
+        downSince.forEach((id, since) -> {
+            if (nowNanos - since > REBOOT.toNanos() && !describing.containsKey(id)) {
+                store.read(view -> view.node(id))
+                        .filter(node -> node.description().shuttingDown())
+                        .ifPresent(this::expireShutdown);
+            }
+        });
+    }
+
+    /// A failed proposal is repeated at the next check.
+    private void expireShutdown(Node node) {
+        LOG.warn(
+                "node {} ({}) has not returned within {} of its shutdown",
+                node.id(),
+                node.description().hostname(),
+                REBOOT);
+        var lost =
+                new Action.DescribeNode(
+                        node.id(),
+                        node.description().withShuttingDown(false),
+                        node.status().address());
+        describing.put(node.id(), lost);
+        proposer.proposeBatched(List.of(lost))
+                .whenComplete((_, _) -> describing.remove(node.id(), lost));
     }
 
     private void orphan(long nowNanos) {

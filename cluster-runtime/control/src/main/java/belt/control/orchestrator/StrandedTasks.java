@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides which tasks stay on a node that is down: those that no other node could run. Their containers may well be healthy. A stranded task
 /// has no running replacement, and a task that was told to stop never becomes stranded, so clients never return to an outdated copy.
+/// The containers of Compose projects also stay on a node that is expected back from a planned shutdown.
 final class StrandedTasks {
     private static final Pattern PIN = Pattern.compile("(?i)\\s*node\\.(id|hostname)\\s*==.*");
 
@@ -49,7 +50,7 @@ final class StrandedTasks {
         Node node = state.node(task.nodeId());
         boolean kept =
                 node != null
-                        && task.state() == TaskState.RUNNING
+                        && (task.state() == TaskState.RUNNING || !node.evicts(service.spec()))
                         && isOnlyDown(node)
                         && mayStay(service.spec())
                         && !isTrial()
@@ -92,7 +93,8 @@ final class StrandedTasks {
                                 .filter(claim -> !BindVolumes.isAbandoned(view, claim))
                                 .toList());
         return claims.isEmpty()
-                ? !movable.computeIfAbsent(service.id(), _ -> isMovable(service))
+                ? !node.evicts(service.spec())
+                        || !movable.computeIfAbsent(service.id(), _ -> isMovable(service))
                         || isHeldByGroup(service.spec(), node)
                 : claims.stream()
                         .allMatch(claim -> !claim.moving() && claim.node().equals(node.id()));

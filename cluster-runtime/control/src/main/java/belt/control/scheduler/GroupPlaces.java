@@ -193,7 +193,7 @@ final class GroupPlaces {
                 String id = table.node(index).id().value();
                 node = VolumeLocations.isLive(task) ? id : node;
                 reservedOn = pending != null || usage.isReserving(task) ? id : reservedOn;
-                last = table.node(index).invalid(spec.task().runtime()) ? null : id;
+                last = table.node(index).evicts(spec) ? null : id;
             }
         }
         // Data without a claim holds a task only while its node works.
@@ -207,13 +207,13 @@ final class GroupPlaces {
         return Member.of(service.id().value(), spec, dataNode, asking ? null : node, reservedOn);
     }
 
-    /// A group does not leave a node that is paused, or has not yet reached a new leader.
+    /// A group does not leave a node that is paused, is rebooting, or has not yet reached a new leader.
     private List<Host> hosts(Set<NodeId> occupied, int preferred) {
         var hosts = new ArrayList<Host>();
         table.forEach(index -> {
             Node node = table.node(index);
             boolean available =
-                    !node.invalid(TaskRuntime.CONTAINER)
+                    (!node.invalid(TaskRuntime.CONTAINER) || node.isExpectedBack())
                             && (node.usable() || occupied.contains(node.id()));
             hosts.add(
                     new Host(

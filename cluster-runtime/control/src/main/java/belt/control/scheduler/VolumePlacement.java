@@ -232,7 +232,6 @@ final class VolumePlacement {
             return false;
         }
         Node node = table.node(index);
-        return !node.invalid(spec.task().runtime())
-                && need.eligibility.requirements.permits(table.candidate(index));
+        return !node.evicts(spec) && need.eligibility.requirements.permits(table.candidate(index));
     }
 }

@@ -18,6 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which container the leader tells a new task to continue.
 class ContainerReuseTest {
@@ -132,5 +134,73 @@ class ContainerReuseTest {
             cluster.settle();
             task = cluster.running(task.serviceId()).getFirst();
         }
+    }
+
+    private void shutDown() {
+        cluster.announceShutdown(node, true);
+        cluster.down(node);
+        cluster.pass(Duration.ofSeconds(30));
+    }
+
+    private void boot() {
+        cluster.up(node);
+        cluster.announceShutdown(node, false);
+    }
+
+    @Test
+    void aPlannedRebootKeepsTheContainerAcrossAChangeOfLeader() {
+        Task first = deploy(WEB);
+        shutDown();
+        cluster.stopLeading();
+        cluster.lead();
+        cluster.alive.forEach(cluster::ready);
+        cluster.pass(Duration.ofMinutes(1));
+        boot();
+        cluster.end(first, TaskState.FAILED);
+
+        assertThat(next(first).container()).isEqualTo(first.id().value());
+    }
+
+    @Test
+    void aRestartDuringARebootWaitsForTheContainer() {
+        Task first = deploy(WEB);
+        shutDown();
+        cluster.update(first.serviceId(), WEB.restarted());
+        cluster.pass(Duration.ofMinutes(1));
+        boot();
+
+        assertThat(next(first).container()).isEqualTo(first.id().value());
+    }
+
+    @Test
+    void aContainerThatCrashedJustBeforeARebootIsKept() {
+        Task first = deploy(WEB);
+        cluster.end(first, TaskState.FAILED);
+        cluster.settle();
+        shutDown();
+
+        assertThat(cluster.tasks(first.serviceId()))
+                .extracting(Task::nodeId)
+                .containsExactly(node, node);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stack", "expired", "expired while waiting", "drained"})
+    void aTaskLeavesANodeThatHasShutDown(String reason) {
+        Task first = deploy(reason.equals("stack") ? WEB.withDialect(Dialect.STACK) : WEB);
+        shutDown();
+        if (reason.endsWith("waiting")) {
+            cluster.update(first.serviceId(), WEB.restarted());
+            cluster.pass(Duration.ofMinutes(1));
+        }
+        if (reason.startsWith("expired")) {
+            cluster.announceShutdown(node, false);
+        } else if (reason.equals("drained")) {
+            cluster.availability(node, Availability.DRAIN);
+        }
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(cluster.running(first.serviceId()))
+                .anyMatch(task -> !node.equals(task.nodeId()));
     }
 }

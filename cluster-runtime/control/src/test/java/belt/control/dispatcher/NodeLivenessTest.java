@@ -361,4 +361,19 @@ class NodeLivenessTest {
             liveness.check(now, PERIOD);
         }
     }
+
+    @Test
+    void anAnnouncedShutdownExpiresAlsoUnderANewLeader() {
+        cluster.announceShutdown(id, true);
+        beSilent();
+        var next = new NodeLiveness(cluster.store, cluster.log, DispatcherSettings.DEFAULT);
+        next.begin(now, PERIOD);
+        next.check(now + NodeLiveness.REBOOT.toNanos(), PERIOD);
+        assertThat(cluster.node(id).isExpectedBack()).isTrue();
+
+        next.check(now + NodeLiveness.REBOOT.toNanos() + CHECK, PERIOD);
+
+        assertThat(cluster.node(id).isExpectedBack()).isFalse();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
 }

@@ -119,4 +119,19 @@ class StrandedTasksTest extends FedNodes {
         cluster.down(node(0));
         assertThat(serving()).isEmpty();
     }
+
+    @Test
+    void aNodeThatShutsDownGetsNoTraffic() {
+        create(service("web", 1, 8080).withConstraints(List.of("node.hostname==n0")));
+        assertThat(serving()).hasSize(1);
+
+        cluster.announceShutdown(node(0), true);
+        assertThat(serving()).isEmpty();
+        cluster.down(node(0));
+        assertThat(serving()).isEmpty();
+
+        cluster.up(node(0));
+        cluster.announceShutdown(node(0), false);
+        assertThat(serving()).hasSize(1);
+    }
 }

@@ -81,6 +81,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
             new AtomicReference<>();
     private volatile boolean closed;
+    private volatile boolean shuttingDown;
 
     private WorkerRole(
             DaemonConfig config,
@@ -101,7 +102,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         this.agent =
                 new Agent(
                         () -> node,
-                        runtime::description,
+                        () -> runtime.description().withShuttingDown(shuttingDown),
                         runtime.executor(id),
                         runtime.agentVolumes().orElse(null),
                         AgentState.of(journal, known, config.runDir().resolve("files")),
@@ -287,6 +288,31 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     }
 
     // ---- leaving ----
+
+    /// Tells the leader that the machine is shutting down. The shutdown continues if no leader responds.
+    public void announceShutdown() throws InterruptedException {
+        shuttingDown = true;
+        agent.reconnect("the machine is shutting down");
+        boolean announced =
+                Deadline.in(ANSWER)
+                        .await(
+                                Duration.ofMillis(20),
+                                () ->
+                                        owner.manager()
+                                                .map(WorkerRole::hasStoredShutdown)
+                                                .orElseGet(agent::connected));
+        if (!announced) {
+            LOG.warn("no leader has confirmed the shutdown within {}", ANSWER);
+        }
+    }
+
+    /// A manager waits for the log, because the entry may need its vote.
+    private static boolean hasStoredShutdown(ManagerRole manager) {
+        return manager.store()
+                .read(view -> view.node(manager.self()))
+                .filter(node -> node.description().shuttingDown())
+                .isPresent();
+    }
 
     /// Asks the leader to remove this node from the Raft group.
     ///

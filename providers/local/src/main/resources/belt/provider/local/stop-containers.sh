@@ -3,6 +3,9 @@
 # exits, so this script gives each container its stop signal and grace period.
 grep -qzx container=belt /proc/1/environ || exit 1
 
+# Makes beltd announce the shutdown to its cluster when it stops.
+[ ! -d /run/belt ] || touch /run/belt/shutdown
+
 containers=$(timeout 20 docker ps -q | xargs -r timeout 20 docker inspect \
     -f '{{.State.Pid}} {{or .Config.StopSignal "TERM"}} {{or .Config.StopTimeout 10}}')
 [ -n "$containers" ] || exit 0
