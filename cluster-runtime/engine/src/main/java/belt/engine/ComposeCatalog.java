@@ -2,25 +2,16 @@ package belt.engine;
 
 import belt.core.BeltException;
 import belt.core.StackLabel;
-import belt.core.tar.TarEntry;
-import belt.core.tar.TarInput;
-import belt.core.tar.TarOutput;
 import belt.model.ComposeContainer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// The containers and networks that Docker Compose has created in one engine.
@@ -144,46 +135,6 @@ public final class ComposeCatalog {
 
     public boolean isBlocked(String id) throws InterruptedException {
         return endpoints(id).has(BARRIER);
-    }
-
-    /// Copies a file out of a container, unless it is missing or empty.
-    public Optional<TarEntry> copyFile(String id, String path, Path target)
-            throws IOException, InterruptedException {
-        try (EngineApi.Stream archive = api.stream("GET", archive(id, path), Map.of())) {
-            var tar = new TarInput(archive.body());
-            Optional<TarEntry> file =
-                    tar.next().filter(entry -> entry.isFile() && entry.sizeBytes() > 0);
-            if (file.isPresent()) {
-                Files.copy(tar, target, StandardCopyOption.REPLACE_EXISTING);
-            }
-            return file;
-        } catch (BeltException.NotFound _) {
-            return Optional.empty();
-        }
-    }
-
-    /// @param file what {@link #copyFile} returned for the path
-    public void truncateFile(String id, String path, TarEntry file)
-            throws IOException, InterruptedException {
-        var archive = new ByteArrayOutputStream();
-        var tar = new TarOutput(archive);
-        tar.copyWithOwner(
-                new TarEntry(
-                        file.name(),
-                        file.type(),
-                        file.mode(),
-                        0,
-                        file.modified(),
-                        "",
-                        file.uid(),
-                        file.gid()),
-                InputStream.nullInputStream());
-        tar.finish();
-        api.put(archive(id, String.valueOf(Path.of(path).getParent())), archive.toByteArray());
-    }
-
-    private static String archive(String id, String path) {
-        return "/containers/" + id + "/archive?path=" + EngineApi.encode(path);
     }
 
     public void unblock(String id) throws InterruptedException {

@@ -29,6 +29,10 @@ public final class VolumeCatalog {
         this.api = api;
     }
 
+    public MountedFiles mountedFiles() {
+        return new MountedFiles(api);
+    }
+
     /// The directory in which the engine keeps its data.
     public Path dataRoot() throws InterruptedException {
         return Path.of(get("/info").path("DockerRootDir").asText());

@@ -123,7 +123,10 @@ class ProjectDataIT extends SharedCluster {
     private void pruneWhileStopped(String node) {
         sh.ok("belt compose stop");
         prune(node);
-        sh.ok("belt compose start; " + INSIDE + "'test -s /app.db-wal'");
+        sh.ok(
+                "belt compose start; "
+                        + INSIDE
+                        + "'test -e /app.db-wal && test ! -s /app.db-wal && busybox cat >/app.db-wal' <log");
     }
 
     /// Also checks that objects outside the project are removed, subject to the client's filter.

@@ -1,8 +1,8 @@
 package belt.agent.adoption;
 
-import belt.agent.backup.WriteAheadLog;
 import belt.agent.lock.KeyedLocks;
 import belt.agent.problem.AgentProblem;
+import belt.agent.sqlite.LogCheckpoint;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -11,20 +11,17 @@ import belt.core.FileFailure;
 import belt.core.Outcome;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
-import belt.core.tar.TarEntry;
 import belt.engine.ComposeCatalog;
 import belt.engine.DockerEngine;
 import belt.engine.EngineProblem;
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -121,7 +118,7 @@ public final class NodeAdoptions {
                     for (ComposeContainer each :
                             containers(project, journal.request().containers())) {
                         if (!each.isActive() && !compose.isBlocked(each.id())) {
-                            checkpoint(each);
+                            new LogCheckpoint(engine.volumes()).run(each.id());
                             compose.block(each.id());
                         }
                     }
@@ -138,34 +135,6 @@ public final class NodeAdoptions {
                     }
                     volumes(project, journal.request()).takeOver();
                 });
-    }
-
-    /// A SQLite database that is mounted as a single file has its latest commits in a log inside the container. The log is emptied
-    /// afterwards, because the container must not replay it if it runs again.
-    private void checkpoint(ComposeContainer container) throws IOException, InterruptedException {
-        Path copy = directory.resolve(container.id() + ".wal");
-        for (ComposeContainer.Data mount : container.mounts()) {
-            String log = mount.target() + "-wal";
-            Path database = Path.of(mount.source());
-            if (mount.isBind()
-                    && mount.writable()
-                    && Files.isRegularFile(database)
-                    && container.mounts().stream()
-                            .noneMatch(other -> Path.of(log).startsWith(other.target()))) {
-                try {
-                    Optional<TarEntry> file = compose.copyFile(container.id(), log, copy);
-                    if (file.isPresent()) {
-                        WriteAheadLog.apply(copy, database);
-                        try (FileChannel channel = FileChannel.open(database)) {
-                            channel.force(true);
-                        }
-                        compose.truncateFile(container.id(), log, file.get());
-                    }
-                } finally {
-                    Files.deleteIfExists(copy);
-                }
-            }
-        }
     }
 
     private void stopAll(List<String> ids) throws InterruptedException {

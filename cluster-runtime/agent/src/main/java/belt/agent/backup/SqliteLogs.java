@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.agent.sqlite.WriteAheadLog;
 import belt.linux.Command;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +122,12 @@ record SqliteLogs(Path data) {
                                     + database
                                     + ", which is outside the volume");
                 }
-                WriteAheadLog.apply(log, database);
+                if (!WriteAheadLog.apply(log, database)) {
+                    throw new BackupFailure(
+                            "the write-ahead log of "
+                                    + database.getFileName()
+                                    + " has an unknown format; restore the snapshot with restic");
+                }
             }
         }
         clear();

@@ -2,6 +2,7 @@ package belt.agent.container;
 
 import belt.agent.bind.FileUser;
 import belt.agent.bind.ProjectFiles;
+import belt.agent.sqlite.LogCheckpoint;
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
@@ -21,6 +22,7 @@ import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
+import belt.model.ProjectMount;
 import belt.model.PullLogin;
 import belt.model.TaskId;
 import belt.model.TaskOption;
@@ -405,6 +407,12 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         if (container.isEmpty()) {
             exit.complete(new Exit(-1, "No such container: " + work.name(), Observation.NONE));
         } else if (container.get().ended()) {
+            try {
+                checkpoint(container.get());
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            }
             watch.unwatch(container.get().id(), this);
             networks.release(work.id());
             exit.complete(ended(container.get()));
@@ -495,13 +503,26 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             return Observation.NONE;
         }
         if (state.get().ended() || state.get().created()) {
+            checkpoint(state.get());
             return observe(state.get());
         }
 
         engine.stop(
                 state.get().id(),
                 Objects.requireNonNullElse(grace, ContainerSpec.DEFAULT_STOP_GRACE_PERIOD));
+        checkpoint(state.get());
         return engine.find(work.name()).map(this::observe).orElse(Observation.NONE);
+    }
+
+    /// Precedes the report that the task has ended, after which its data may be moved or given to another container.
+    private void checkpoint(ContainerState state) throws InterruptedException {
+        if (work.spec().container().mounts().stream()
+                .anyMatch(mount ->
+                        !mount.readOnly()
+                                && (mount.createMountpoint()
+                                        || mount.source().contains(ProjectMount.VOLUME_INFIX)))) {
+            new LogCheckpoint(engine.volumes()).runIfReadable(state.id());
+        }
     }
 
     @Override

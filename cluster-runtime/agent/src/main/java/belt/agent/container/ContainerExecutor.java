@@ -2,6 +2,7 @@ package belt.agent.container;
 
 import belt.agent.bind.ProjectFiles;
 import belt.agent.image.NodeImages;
+import belt.agent.sqlite.LogCheckpoint;
 import belt.agent.task.Controller;
 import belt.agent.task.Executor;
 import belt.agent.task.StartLimiter;
@@ -82,6 +83,7 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
                 // By name, in case another task has taken over the container since it was
                 // inspected.
                 engine.stop(container.name());
+                new LogCheckpoint(engine.volumes()).runIfReadable(container.name());
                 engine.remove(container.name());
                 networks.nameDirectory()
                         .filter(_ -> creator.value().matches("\\w+"))

@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.agent.sqlite.LogCheckpoint;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.BeltException;
 import belt.engine.EngineVolume;
@@ -159,6 +160,7 @@ public final class VolumeStaging {
                     }
                     for (VolumeWriter writer : catalog.taskWriters()) {
                         if (writer.isBind() && path.contains(Path.of(writer.source()))) {
+                            new LogCheckpoint(catalog).runIfReadable(writer.container());
                             catalog.removeStopped(writer.container());
                         }
                     }
@@ -171,6 +173,7 @@ public final class VolumeStaging {
         if (volume.contains(ProjectMount.VOLUME_INFIX) && !catalog.mounted().contains(volume)) {
             for (VolumeWriter writer : catalog.taskWriters()) {
                 if (writer.source().equals(volume)) {
+                    new LogCheckpoint(catalog).runIfReadable(writer.container());
                     catalog.removeStopped(writer.container());
                 }
             }
@@ -223,6 +226,7 @@ public final class VolumeStaging {
                                 "volume " + volume + " is no longer the copy that was replaced");
                     }
                     requireReplaceable(volume);
+                    removeStoppedUsers(volume);
                     retainContent(found, true);
                     Files.createDirectory(found.mountpoint());
                     try {

@@ -2,9 +2,12 @@ package belt.agent.bind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.agent.sqlite.LogCheckpoint;
 import belt.agent.testing.PrivateEngine;
 import belt.core.tar.TarOutput;
+import belt.core.testkit.Needs;
 import belt.engine.NewContainer;
+import belt.linux.Command;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.ProjectMount;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What containers of a real engine see.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -218,5 +222,39 @@ class ProjectFilesIT {
                                 _ -> {});
         assertThat(docker.engine.images().volumes(image)).containsExactly("/data");
         assertThat(docker.engine.images().volumes("busybox:local")).isEmpty();
+    }
+
+    @Test
+    void theLogOfAStoppedContainerIsAppliedUnlessTheDatabaseHasChangedSince(@TempDir Path directory)
+            throws Exception {
+        Needs.program("python3", "python3");
+        Path database = directory.resolve("app.db");
+        sqlite(
+                database,
+                "db.executescript('pragma journal_mode=wal; create table t(x); insert into t values (7)'); os._exit(0)");
+        Path log = Files.move(directory.resolve("app.db-wal"), directory.resolve("log"));
+        for (String name : List.of("stale", "latest")) {
+            run(
+                    name,
+                    "cat /app.db-wal 2>/dev/null; true",
+                    List.of(Mount.of("bind", database.toString(), "/app.db", false)));
+            docker.docker("cp", log.toString(), name + ":/app.db-wal");
+        }
+        var checkpoint = new LogCheckpoint(docker.engine.volumes());
+        checkpoint.run("latest");
+        sqlite(database, "db.executescript('insert into t values (8)'); db.close()");
+        checkpoint.run("stale");
+        assertThat(sqlite(database, "print(db.execute('select sum(x) from t').fetchone())"))
+                .contains("15");
+        assertThat(docker.docker("start", "-a", "latest")).isBlank();
+    }
+
+    private static String sqlite(Path database, String script) throws InterruptedException {
+        return Command.of(
+                        "python3",
+                        "-c",
+                        "import os, sqlite3, sys; db = sqlite3.connect(sys.argv[1]); " + script,
+                        database.toString())
+                .output();
     }
 }

@@ -258,9 +258,6 @@ final class BindContents {
                                                     root.toString(),
                                                     "PRAGMA wal_checkpoint(TRUNCATE)")));
         }
-        notices.accept(
-                bind.relative(root)
-                        + " is a SQLite database whose write-ahead log stays in the container, as with Docker Compose. Mount its directory, so that the log outlasts the container");
     }
 
     private ProjectMount merge(Bind bind, Path root, String volume) {

@@ -1,4 +1,4 @@
-package belt.agent.backup;
+package belt.agent.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package belt.agent.backup;
+package belt.agent.sqlite;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -22,11 +22,12 @@ public final class WriteAheadLog {
 
     private WriteAheadLog() {}
 
-    public static void apply(Path log, Path database) throws IOException {
+    /// @return false if the log has an unknown format, in which case nothing is written
+    public static boolean apply(Path log, Path database) throws IOException {
         try (var in = new RandomAccessFile(log.toFile(), "r");
                 var out = new RandomAccessFile(database.toFile(), "rw")) {
             if (in.length() <= HEADER_BYTES) {
-                return;
+                return true;
             }
             ByteBuffer header = ByteBuffer.wrap(read(in, 0, HEADER_BYTES));
             int pageBytes = header.getInt(8);
@@ -34,10 +35,7 @@ public final class WriteAheadLog {
                     || pageBytes < 512
                     || pageBytes > MAX_PAGE_BYTES
                     || Integer.bitCount(pageBytes) != 1) {
-                throw new BackupFailure(
-                        "the write-ahead log of "
-                                + database.getFileName()
-                                + " has an unknown format; restore the snapshot with restic");
+                return false;
             }
             ByteOrder order =
                     header.getInt(0) == MAGIC ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN;
@@ -66,6 +64,8 @@ public final class WriteAheadLog {
                     transaction.clear();
                 }
             }
+            out.getFD().sync();
+            return true;
         }
     }
 
