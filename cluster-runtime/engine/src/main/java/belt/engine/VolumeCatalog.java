@@ -3,6 +3,7 @@ package belt.engine;
 import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.model.ServiceName;
+import belt.model.VolumeMarker;
 import belt.model.VolumeWriter;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
@@ -87,7 +88,8 @@ public final class VolumeCatalog {
                 String source =
                         mount.path(mount.path("Type").asText().equals("bind") ? "Source" : "Name")
                                 .asText();
-                if (mount.path("RW").asBoolean()
+                if ((mount.path("RW").asBoolean()
+                                || VolumeMarker.marksWriter(mount.path("Destination").asText()))
                         && !source.isEmpty()
                         && !NAME_FILES.contains(mount.path("Destination").asText())) {
                     writers.add(writer(source, container));

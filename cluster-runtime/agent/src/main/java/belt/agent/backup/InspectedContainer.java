@@ -3,6 +3,7 @@ package belt.agent.backup;
 import belt.agent.volume.NodePath;
 import belt.model.Mount;
 import belt.model.ProjectMount;
+import belt.model.VolumeMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ record InspectedContainer(JsonValue json) {
     }
 
     static boolean isWritable(JsonValue mount) {
-        return mount.at("RW").text().equals("true");
+        return mount.at("RW").text().equals("true")
+                || VolumeMarker.marksWriter(mount.at("Destination").text());
     }
 
     /// The mounts of a volume, or those that overlap a node path.

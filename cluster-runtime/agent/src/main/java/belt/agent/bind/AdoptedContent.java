@@ -26,6 +26,25 @@ public record AdoptedContent(Path data) {
                 : Optional.empty();
     }
 
+    /// The path from which the engine mounts a subpath of the volume. It does not lead through the volume.
+    ///
+    /// @throws IOException if a link has replaced any part of the path, which a container that mounts a parent directory can do
+    Optional<Path> findSource(String subpath) throws IOException {
+        Path original = find().orElse(null);
+        if (original == null) {
+            return Optional.empty();
+        }
+        Path nested = Path.of(ProjectMount.CONTENT).relativize(Path.of(subpath));
+        requireDirect(original.resolve(nested));
+        return Optional.of(entry().resolve(nested));
+    }
+
+    public static void requireDirect(Path path) throws IOException {
+        if (!path.equals(path.toRealPath())) {
+            throw new IOException(path + " contains a symbolic link");
+        }
+    }
+
     /// The volume must have no content yet.
     public void attach(Path original) throws IOException {
         Path entries = Files.createDirectories(Objects.requireNonNull(entry().getParent()));

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
@@ -37,6 +36,12 @@ import java.util.stream.Stream;
 record ConfinedTree(Path root) {
     /// The content of an entry that does not exist.
     static final String MISSING = "";
+
+    private static final String RELOCATE =
+            """
+            cd "$1" && [ "$(pwd -P)" = "$1" ] && mv -T "$2" "$3" || exit
+            [ -L "$3" ] || [ ! -f "$3" ] || sync "$3"
+            """;
 
     private interface Operation<T> {
         T run(SecureDirectoryStream<Path> parent, Path name) throws IOException;
@@ -248,7 +253,7 @@ record ConfinedTree(Path root) {
         Path relative = Path.of(path);
         Path original = findOriginal(path).orElse(null);
         if (original != null) {
-            start = Objects.requireNonNull(original.getParent());
+            start = Objects.requireNonNull(original.getRoot());
             relative = start.relativize(locate(path));
         }
         try (DirectoryStream<Path> top = Files.newDirectoryStream(start)) {
@@ -280,37 +285,32 @@ record ConfinedTree(Path root) {
                 Files.createTempDirectory(
                         Files.isDirectory(original) ? original : original.resolveSibling("."),
                         ".belt-");
-        Path entry = transit.resolve("entry");
+        // Containers can replace the temporary directory too.
+        var node = new ConfinedTree(Path.of("/"));
+        String directory = transit.normalize().toString().substring(1);
+        String entry = directory + "/entry";
+        String inside = locate(path).toString().substring(1);
         try {
             if (inward) {
-                relocate(outside, entry);
-            }
-            at(
-                    path,
-                    (parent, name) -> {
-                        parent.move(inward ? entry : name, parent, inward ? name : entry);
-                        return true;
-                    });
-            if (!inward) {
-                relocate(entry, outside);
+                relocate(transit, outside.toAbsolutePath().toString(), "entry");
+                node.move(entry, inside);
+            } else {
+                node.move(inside, entry);
+                relocate(transit, "entry", outside.toAbsolutePath().toString());
             }
         } finally {
-            if (inward || Files.notExists(entry, LinkOption.NOFOLLOW_LINKS)) {
-                Staging.delete(transit);
+            if (inward || node.find(entry).isEmpty()) {
+                node.deleteRecursively(directory);
             }
         }
     }
 
-    private static void relocate(Path from, Path to) throws IOException {
+    /// Relative paths start in the directory, which is verified after it has been entered.
+    private static void relocate(Path directory, String from, String to) throws IOException {
         try {
-            Command.of("mv", "-T", from.toString(), to.toString())
+            Command.of("sh", "-c", RELOCATE, "sh", directory.normalize().toString(), from, to)
                     .within(Duration.ofHours(1))
                     .output();
-            if (Files.isRegularFile(to, LinkOption.NOFOLLOW_LINKS)) {
-                try (FileChannel file = FileChannel.open(to, LinkOption.NOFOLLOW_LINKS)) {
-                    file.force(true);
-                }
-            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("moving " + from + " was interrupted", e);

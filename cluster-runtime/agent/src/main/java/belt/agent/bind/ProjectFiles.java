@@ -10,6 +10,7 @@ import belt.engine.DockerEngine;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.ProjectMount;
+import belt.model.VolumeMarker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,7 +36,6 @@ public final class ProjectFiles {
     private static final Duration GRACE = Duration.ofMinutes(10);
 
     private static final int SUBPATH_API = 45;
-    private static final String HIDDEN = "/dev/.belt";
 
     private final DockerEngine engine;
     private final Path directory;
@@ -165,29 +165,18 @@ public final class ProjectFiles {
         return Integer.parseInt(version.substring(version.indexOf('.') + 1)) >= SUBPATH_API;
     }
 
-    /// For adopted content and engines before 26. The volume itself is mounted too, because moves, backups and pruning ask the engine which containers use it.
+    /// For adopted content and engines before 26.
     static List<Mount> asBind(Mount mount, Path data) throws IOException {
-        Path source = bindSource(mount, data);
-        return List.of(
-                Mount.of("bind", source.toString(), mount.target(), mount.readOnly()),
-                Mount.of("tmpfs", "", HIDDEN, false)
-                        .withTmpfs(new Mount.TmpfsOptions(0, 0700, List.of())),
-                Mount.of(
-                        "volume",
-                        mount.source(),
-                        HIDDEN + "/" + mount.source() + (mount.readOnly() ? ".ro" : ".rw"),
-                        mount.readOnly()));
+        return VolumeMarker.bind(mount, bindSource(mount, data).toString());
     }
 
     private static Path bindSource(Mount mount, Path data) throws IOException {
+        Optional<Path> adopted = new AdoptedContent(data).findSource(subpath(mount));
+        if (adopted.isPresent()) {
+            return adopted.get();
+        }
         Path source = data.toRealPath().resolve(subpath(mount));
-        Optional<Path> original = new AdoptedContent(data).find();
-        if (original.isPresent()) {
-            Path nested = Path.of(ProjectMount.CONTENT).relativize(Path.of(subpath(mount)));
-            if (!original.get().toRealPath().resolve(nested).equals(source.toRealPath())) {
-                throw new IOException(original.get().resolve(nested) + " contains a symbolic link");
-            }
-        } else if (!source.equals(source.toRealPath())) {
+        if (!source.equals(source.toRealPath())) {
             throw new IOException(
                     subpath(mount)
                             + " contains a symbolic link, which requires Docker Engine 26 or later");

@@ -1,19 +1,27 @@
 package belt.agent.bind;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.model.Mount;
 import belt.model.ProjectMount;
+import belt.model.VolumeMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AdoptedContentTest {
+    private static final Mount MOUNT =
+            Mount.of("volume", "v", "/uploads", false)
+                    .withVolume(new Mount.VolumeOptions(true, Map.of(), "", Map.of(), "content"));
+
     @TempDir private Path engine;
     private Path data;
 
@@ -28,6 +36,30 @@ class AdoptedContentTest {
         Files.createSymbolicLink(data.resolve("content"), engine);
         assertThat(new AdoptedContent(data).find()).isEmpty();
         assertThat(new ConfinedTree(data).find("content/secret")).isEmpty();
+    }
+
+    @Test
+    void aChangeToTheVolumeCannotRedirectAMount() throws IOException {
+        Path original = Files.createDirectory(engine.resolve("uploads"));
+        new AdoptedContent(data).attach(original);
+        List<Mount> mounts = ProjectFiles.asBind(MOUNT, data);
+        Files.delete(data.resolve("content"));
+        Files.createSymbolicLink(data.resolve("content"), engine);
+
+        assertThat(Path.of(mounts.getFirst().source()).toRealPath())
+                .isEqualTo(original.toRealPath());
+        assertThat(mounts.getLast().readOnly()).isTrue();
+        assertThat(VolumeMarker.marksWriter(mounts.getLast().target())).isTrue();
+    }
+
+    @Test
+    void refusesAnOriginalWhoseParentBecameALink() throws IOException {
+        new AdoptedContent(data).attach(Files.createDirectories(engine.resolve("app/uploads")));
+        Files.createSymbolicLink(
+                engine.resolve("app"), Files.move(engine.resolve("app"), engine.resolve("other")));
+
+        assertThatThrownBy(() -> ProjectFiles.asBind(MOUNT, data)).isInstanceOf(IOException.class);
+        assertThat(new ConfinedTree(data).find("content")).isEmpty();
     }
 
     @Test

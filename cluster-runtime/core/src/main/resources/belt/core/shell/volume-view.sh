@@ -10,17 +10,23 @@ in_volume_view() {
         shift
         exec "$@"
     fi
+    if [ "$(readlink "$entry")" != "$(readlink -f "$entry")" ]; then
+        echo "$(readlink "$entry") is missing or contains a symbolic link" >&2
+        exit 1
+    fi
     # shellcheck disable=SC2016
     exec unshare --mount --propagation slave sh -ec '
-        data=$1 start=$PWD
-        shift
+        entry=$1 data=$2 start=$PWD
+        shift 2
         cd "$data"
         mount -t tmpfs -o mode=755 belt "$data"
         for name in *; do
             [ "$name" = content ] || [ ! -L "$name" ] || continue
             if [ -d "$name" ]; then mkdir "$data/$name"; else : >"$data/$name"; fi
-            mount --no-canonicalize --rbind -o ro "/proc/self/cwd/$name" "$data/$name"
+            source=/proc/self/cwd/$name
+            [ "$name" != content ] || source=$entry
+            mount --no-canonicalize --rbind -o ro "$source" "$data/$name"
         done
         cd "$start"
-        exec "$@"' sh "$@"
+        exec "$@"' sh "$entry" "$@"
 }
