@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A file or directory of the node that serves as the content of a bind mount's volume. The volume holds only a symbolic link, so deleting,
-/// moving or restoring the volume leaves the original alone.
+/// A file or directory of the node that serves as the content of a bind mount's volume. The volume holds only a symbolic link, so deleting
+/// or moving the volume leaves the original alone.
 ///
 /// A container that mounts the whole volume could create any link. The link therefore counts only if it points to the volume's entry in
 /// the engine's `belt-adopted` directory, which in turn points to the original.

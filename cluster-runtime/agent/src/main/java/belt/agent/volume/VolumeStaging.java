@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.agent.bind.AdoptedContent;
 import belt.agent.sqlite.LogCheckpoint;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.BeltException;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,6 +55,7 @@ public final class VolumeStaging {
                 () -> {
                     requireReplaceable(volume);
                     requireNewIdentity(volume, identity);
+                    findAdopted(volume, identity).ifPresent(AdoptedRestore::requireReplaceable);
                     for (Copy copy : storage.store().list()) {
                         if (copy.metadata().volume().equals(volume)
                                 && copy.metadata().state() == State.INCOMPLETE) {
@@ -91,6 +94,7 @@ public final class VolumeStaging {
             return;
         }
         Path data = storage.locked(purpose, () -> requireStaged(volume, identity).data());
+        prepareAdopted(volume, identity, data);
         Command.of("sync", "-f", data.toString()).within(VolumeStorage.DISK_TIMEOUT).output();
         storage.change(
                 purpose,
@@ -119,6 +123,7 @@ public final class VolumeStaging {
                                                             + volume
                                                             + " has no complete copy "
                                                             + id));
+                    prepareAdopted(volume, identity, copy.data());
                     storage.cancelActivation(copy);
                     copy.update(copy.metadata().withState(State.RETAINED).withStaged(identity));
                 });
@@ -131,6 +136,10 @@ public final class VolumeStaging {
                 () -> {
                     if (ProjectMount.isNodePath(volume)) {
                         NodePath.of(volume).discard(identity);
+                    }
+                    Optional<AdoptedRestore> adopted = findAdopted(volume, identity);
+                    if (adopted.isPresent()) {
+                        adopted.get().discard();
                     }
                     Optional<Copy> copy = findStaged(volume, identity);
                     if (copy.isPresent() && copy.get().metadata().state() != State.RETAINED) {
@@ -149,15 +158,7 @@ public final class VolumeStaging {
                 "restore " + claim,
                 () -> {
                     NodePath path = NodePath.of(claim);
-                    for (VolumeWriter writer : catalog.writers()) {
-                        if (writer.isBind() && path.contains(Path.of(writer.source()))) {
-                            throw VolumeStorage.conflict(
-                                    "the running container "
-                                            + writer.container()
-                                            + " mounts "
-                                            + writer.source());
-                        }
-                    }
+                    requireNoWriter(path);
                     for (VolumeWriter writer : catalog.taskWriters()) {
                         if (writer.isBind() && path.contains(Path.of(writer.source()))) {
                             new LogCheckpoint(catalog).runIfReadable(writer.container());
@@ -199,6 +200,12 @@ public final class VolumeStaging {
                     removeStoppedUsers(volume);
                     // Their files, such as a write-ahead log, belong to the previous data.
                     catalog.removeExitedTasks(volume);
+                    Optional<AdoptedRestore> adopted = findAdopted(volume, identity);
+                    if (adopted.isPresent()) {
+                        requireUnmounted(volume);
+                        requireNoWriter(new NodePath(adopted.get().original()));
+                        adopted.get().exchange(copy.data());
+                    }
                     retainContent(target, false);
                     // The identity takes effect with the rename: see identityOf.
                     new IdentityFile(identity, false).write(target.mountpoint());
@@ -242,9 +249,7 @@ public final class VolumeStaging {
     /// @param evenIfEmpty undoing a move needs a copy of each of the task's volumes
     private void retainContent(EngineVolume volume, boolean evenIfEmpty)
             throws IOException, InterruptedException {
-        if (catalog.mounted().contains(volume.name())) {
-            throw VolumeStorage.conflict("a running container mounts volume " + volume.name());
-        }
+        requireUnmounted(volume.name());
         Path data = volume.mountpoint();
         VolumeIdentity former = storage.identityOf(volume);
         if (!evenIfEmpty && former == null && VolumeStorage.isEmpty(volume)) {
@@ -339,5 +344,49 @@ public final class VolumeStaging {
                     data
                             + " is a symbolic link or on a file system of its own, so it cannot be replaced");
         }
+    }
+
+    private void requireUnmounted(String volume) throws InterruptedException {
+        if (catalog.mounted().contains(volume)) {
+            throw VolumeStorage.conflict("a running container mounts volume " + volume);
+        }
+    }
+
+    private void requireNoWriter(NodePath path) throws IOException, InterruptedException {
+        for (VolumeWriter writer : catalog.writers()) {
+            if (writer.isBind() && path.contains(Path.of(writer.source()))) {
+                throw VolumeStorage.conflict(
+                        "the running container "
+                                + writer.container()
+                                + " mounts "
+                                + writer.source());
+            }
+        }
+    }
+
+    private void prepareAdopted(String volume, VolumeIdentity identity, Path copy)
+            throws InterruptedException {
+        try {
+            Optional<AdoptedRestore> adopted = findAdopted(volume, identity);
+            if (adopted.isPresent()) {
+                adopted.get().prepare(copy);
+            }
+        } catch (IOException e) {
+            throw VolumeStorage.failure("prepare the adopted path of volume " + volume, e);
+        }
+    }
+
+    private Optional<AdoptedRestore> findAdopted(String volume, VolumeIdentity identity)
+            throws IOException, InterruptedException {
+        Path data = catalog.find(volume).map(EngineVolume::mountpoint).orElse(null);
+        Path original = data == null ? null : new AdoptedContent(data).find().orElse(null);
+        if (data == null || original == null) {
+            return Optional.empty();
+        }
+        var all = new ArrayList<Path>();
+        for (EngineVolume each : catalog.list()) {
+            new AdoptedContent(each.mountpoint()).find().ifPresent(all::add);
+        }
+        return Optional.of(new AdoptedRestore(data, original, all, identity.copy()));
     }
 }

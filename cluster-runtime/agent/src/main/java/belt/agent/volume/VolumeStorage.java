@@ -173,7 +173,7 @@ final class VolumeStorage {
         }
     }
 
-    private static BeltException failure(String purpose, Exception cause) {
+    static BeltException failure(String purpose, Exception cause) {
         return new BeltException.OperationFailed(
                 AgentProblem.VOLUME_COPY,
                 "cannot " + purpose + ": " + FileFailure.reason(cause),
