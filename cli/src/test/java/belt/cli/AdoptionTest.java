@@ -112,7 +112,8 @@ class AdoptionTest {
                 List.of(mounts),
                 List.of(
                         Variable.of(service, "PATH=/bin", true),
-                        Variable.of(service, "KEY=live", false)));
+                        Variable.of(service, "KEY=live", false)),
+                List.of());
     }
 
     @BeforeEach

@@ -9,6 +9,8 @@ import belt.daemon.testkit.TestCluster;
 import belt.http.server.ApiHandler;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.image.AdoptedTag;
+import belt.model.image.ClusterImage;
 import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import belt.spec.ApiError;
@@ -121,6 +123,32 @@ class RegistryDeploymentTest {
         return world.served().nodes().tasks().all().stream()
                 .filter(FakeTask.ofService("shop_web"))
                 .toList();
+    }
+
+    @Test
+    void anAdoptedImageStaysUntilAPullFindsAnotherOne() {
+        belt(0, "compose up -d");
+        String stored = "sha256:" + "a".repeat(64);
+        String adopted =
+                new ClusterImage(
+                                        "web",
+                                        AdoptedTag.of(
+                                                stored, List.of("sha256:" + latest.repeat(64))),
+                                        stored)
+                                .name()
+                        + "@"
+                        + stored;
+        belt(0, "service update -d --image " + adopted + " shop_web");
+        world.served().nodes().api().resources().remove(StackReleases.KIND, "shop");
+        belt(0, "compose pull");
+        belt(0, "compose up -d");
+        belt(0, "compose up -d --pull always");
+        assertThat(web().spec().image()).isEqualTo(adopted);
+
+        latest = "2";
+        belt(0, "compose pull");
+        belt(0, "compose up -d");
+        assertThat(web().spec().image()).endsWith("2");
     }
 
     @Test

@@ -124,6 +124,7 @@ final class VolumeDocuments {
                                         each.text("Name"),
                                         each.text("Fingerprint"),
                                         each.flag("Inherited")))
-                        .toList());
+                        .toList(),
+                json.texts("RegistryDigests"));
     }
 }

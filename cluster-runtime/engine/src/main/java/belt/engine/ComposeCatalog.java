@@ -43,7 +43,7 @@ public final class ComposeCatalog {
             if (labels.has(PREFIX + "service") && !labels.has("com.docker.swarm.task.id")) {
                 try {
                     JsonNode details = inspect(each.path("Id").asText());
-                    JsonNode image = imageConfig(details);
+                    JsonNode image = inspectImage(details);
                     if (!inheritsLabels(details, image)) {
                         found.add(container(details, image));
                     }
@@ -59,13 +59,13 @@ public final class ComposeCatalog {
     /// An image that Compose has built passes its project's labels on to any container.
     private static boolean inheritsLabels(JsonNode container, JsonNode image) {
         return !container.at("/Config/Labels").has(PREFIX + "config-hash")
-                && image.path("Labels").has(PROJECT);
+                && image.at("/Config/Labels").has(PROJECT);
     }
 
     /// Empty if the image was removed by force.
-    private JsonNode imageConfig(JsonNode container) throws InterruptedException {
+    private JsonNode inspectImage(JsonNode container) throws InterruptedException {
         try {
-            return get("/images/" + container.path("Image").asText() + "/json").path("Config");
+            return get("/images/" + container.path("Image").asText() + "/json");
         } catch (BeltException.NotFound _) {
             return EngineApi.json().createObjectNode();
         }
@@ -73,7 +73,7 @@ public final class ComposeCatalog {
 
     private static List<ComposeContainer.Variable> environment(JsonNode container, JsonNode image) {
         var inherited = new ArrayList<JsonNode>();
-        image.path("Env").forEach(inherited::add);
+        image.at("/Config/Env").forEach(inherited::add);
         var variables = new ArrayList<ComposeContainer.Variable>();
         for (JsonNode entry : container.at("/Config/Env")) {
             if (entry.asText().contains("=")) {
@@ -102,6 +102,9 @@ public final class ComposeCatalog {
             }
         }
         mounts.sort(Comparator.comparing(ComposeContainer.Data::target));
+        var digests = new ArrayList<String>();
+        image.path("RepoDigests")
+                .forEach(each -> digests.add(each.asText().replaceFirst(".*@", "")));
         JsonNode labels = json.at("/Config/Labels");
         return new ComposeContainer(
                 json.path("Id").asText(),
@@ -118,7 +121,8 @@ public final class ComposeCatalog {
                         ? "unhealthy"
                         : json.at("/State/Status").asText(),
                 mounts,
-                environment(json, image));
+                environment(json, image),
+                digests);
     }
 
     /// Uses the container's own signal and timeout.

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 /// @param replica counts from 1; 0 for a container of `docker compose run`
 /// @param image as written in the Compose file; the tag may have moved since
 /// @param state as the engine reports it, or `unhealthy` for a running container that fails its health check
+/// @param registryDigests those under which the image was pulled
 public record ComposeContainer(
         String id,
         String name,
@@ -20,7 +21,8 @@ public record ComposeContainer(
         String imageId,
         String state,
         List<Data> mounts,
-        List<Variable> environment) {
+        List<Variable> environment,
+        List<String> registryDigests) {
     /// An environment variable, whose value does not leave the node.
     ///
     /// @param inherited whether the image has the same value
@@ -49,6 +51,7 @@ public record ComposeContainer(
     public ComposeContainer {
         mounts = List.copyOf(mounts);
         environment = List.copyOf(environment);
+        registryDigests = List.copyOf(registryDigests);
     }
 
     public boolean isRunning() {
@@ -61,7 +64,17 @@ public record ComposeContainer(
 
     public ComposeContainer withReplica(long number) {
         return new ComposeContainer(
-                id, name, project, service, number, image, imageId, state, mounts, environment);
+                id,
+                name,
+                project,
+                service,
+                number,
+                image,
+                imageId,
+                state,
+                mounts,
+                environment,
+                registryDigests);
     }
 
     /// The names of the variables that a service with these entries would add, change or remove.

@@ -137,6 +137,7 @@ public final class VolumeJson {
             o.text("State", container.state());
             o.array("Mounts", container.mounts(), VolumeJson::writeMount);
             o.array("Environment", container.environment(), VolumeJson::writeVariable);
+            o.textsIfAny("RegistryDigests", container.registryDigests());
         });
     }
 

@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.core.StopRequest;
 import belt.model.Platform;
 import belt.model.ServiceSpec;
+import belt.model.image.AdoptedTag;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageDelivery;
@@ -30,10 +31,15 @@ record AdoptedImages(Map<String, BuiltImages.Built> byService) {
             String digest = node.storeImage(each.getValue());
             String written =
                     Objects.requireNonNull(adoption.spec().services().get(each.getKey())).image();
+            List<String> pulled =
+                    adoption.project().containers().stream()
+                            .filter(old -> old.imageId().equals(each.getValue()))
+                            .flatMap(old -> old.registryDigests().stream())
+                            .toList();
             var image =
                     new ClusterImage(
                             ImageDelivery.nameFor(written).repository(),
-                            "adopted-" + ClusterImage.shortId(digest),
+                            AdoptedTag.of(digest, pulled),
                             digest);
             manager.images().tag(image, _ -> {});
             stored.put(

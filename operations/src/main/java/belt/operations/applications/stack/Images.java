@@ -7,6 +7,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
+import belt.model.image.AdoptedTag;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.image.ImageProblem;
@@ -106,7 +107,9 @@ public final class Images {
         return stack.mapServices(spec -> {
             PinnedImage image = found.get(spec.image());
             if (image != null) {
-                return image.applyTo(spec);
+                return present.resolve(spec)
+                        .filter(before -> AdoptedTag.isCopyOf(before.image(), image.digest()))
+                        .orElseGet(() -> image.applyTo(spec));
             }
             return isBuilt(stack, spec) ? spec : present.resolve(spec).orElse(spec);
         });

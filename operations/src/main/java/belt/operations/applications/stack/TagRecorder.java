@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
+import belt.model.image.AdoptedTag;
 import belt.model.state.ImageTags;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
@@ -31,7 +32,22 @@ public record TagRecorder(ClusterClient manager) {
     void pulled(Collection<ServiceSpec> specs, Instant now) {
         List<ServiceSpec> pulled = resolved(specs);
         List<ServiceSpec> users = users(pulled);
-        change(pulled, (tags, spec) -> entry(spec, now, versions(current(tags, spec), users)));
+        change(
+                pulled,
+                (tags, spec) ->
+                        entry(
+                                spec,
+                                now,
+                                versions(current(tags, spec), users)
+                                        .filter(digest -> !isCopy(digest, spec, users))));
+    }
+
+    /// Whether the digest is that of an adopted copy of the pulled image.
+    private static boolean isCopy(String digest, ServiceSpec pulled, List<ServiceSpec> users) {
+        return users.stream()
+                .anyMatch(each ->
+                        KnownImages.digest(each).equals(digest)
+                                && AdoptedTag.isCopyOf(each.image(), KnownImages.digest(pulled)));
     }
 
     /// Reverts the pulls of these tags. Other services keep the images that they have.
