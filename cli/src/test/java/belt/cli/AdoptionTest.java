@@ -69,6 +69,11 @@ class AdoptionTest {
         }
 
         @Override
+        public boolean admits(String project) {
+            return true;
+        }
+
+        @Override
         public String storeImage(String id) {
             return id;
         }

@@ -1,5 +1,8 @@
 #!/bin/sh
 # Most tasks end when the node leaves its cluster; a node whose beltd did not answer has not left.
+if [ -n "$(find /var/lib/belt/adoptions /var/lib/belt/adopted -type f 2>/dev/null)" ]; then
+    /opt/belt/current/bin/beltd --release-projects || exit
+fi
 for group in /sys/fs/cgroup/belt-exec /sys/fs/cgroup/*/belt-exec; do
     for task in "$group"/*/; do
         for _ in $(seq 50); do

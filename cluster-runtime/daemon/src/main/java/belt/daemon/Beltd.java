@@ -1,10 +1,12 @@
 package belt.daemon;
 
+import belt.agent.adoption.NodeAdoptions;
 import belt.core.BeltException;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.ConfigFile;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
+import belt.engine.DockerEngine;
 import belt.raft.RaftSettings;
 import belt.store.StoreProblem;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ public final class Beltd {
             """
             usage: beltd [--config FILE]     run the node daemon; FILE is /etc/belt/beltd.yaml unless given
                    beltd --version           print the version
+                   beltd --release-projects  return adopted projects to Docker Compose; used when beltd is uninstalled
                    beltd --train             start and stop a throwaway cluster, to warm a class cache
             """;
 
@@ -44,7 +47,8 @@ public final class Beltd {
         }
         boolean train = args.equals(List.of("--train"));
         boolean named = args.size() == 2 && args.getFirst().equals("--config");
-        if (!train && !named && !args.isEmpty()) {
+        boolean release = args.equals(List.of("--release-projects"));
+        if (!train && !release && !named && !args.isEmpty()) {
             System.err.print("beltd: unknown arguments " + String.join(" ", args) + "\n" + USAGE);
             return BAD_CONFIGURATION;
         }
@@ -59,6 +63,9 @@ public final class Beltd {
             DaemonConfig config =
                     ConfigFile.read(Path.of(named ? args.getLast() : "/etc/belt/beltd.yaml"));
             configureLogging(config.logLevel());
+            if (release) {
+                return releaseProjects(config);
+            }
             NativeCrypto.register();
             return Daemon.runUntilStopped(config);
         } catch (BeltException e) {
@@ -67,6 +74,15 @@ public final class Beltd {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return RESTART_MAY_HELP;
+        }
+    }
+
+    /// The daemon has stopped, so the engine has its own socket again.
+    private static int releaseProjects(DaemonConfig config) throws InterruptedException {
+        try (DockerEngine engine = DockerEngine.at(Path.of(config.engineSocket()))) {
+            return new NodeAdoptions(engine, config.stateDir()).releaseAll()
+                    ? STOPPED
+                    : RESTART_MAY_HELP;
         }
     }
 

@@ -113,7 +113,8 @@ record DaemonApi(
                         new DaemonNeeds(node, disk, runtime.images(), runtime.adoptions()),
                         clock)
                 .addTo(router);
-        runtime.adoptions().ifPresent(adoptions -> new AdoptionApi(adoptions).addTo(router));
-        return router;
+        return runtime.adoptions()
+                .map(adoptions -> new AdoptionApi(adoptions).extend(router))
+                .orElse(router);
     }
 }

@@ -1,5 +1,6 @@
 package belt.daemon;
 
+import belt.agent.adoption.ComposeGuard;
 import belt.agent.adoption.NodeAdoptions;
 import belt.agent.backup.BackupExecutor;
 import belt.agent.backup.BackupSession;
@@ -75,6 +76,7 @@ final class LocalRuntime implements NodeHost {
     private final @Nullable DockerEngine engine;
     private final @Nullable NodeImages images;
     private final @Nullable EngineVolumes volumes;
+    private final @Nullable NodeAdoptions adoptions;
 
     private final BackupSession backups = new BackupSession();
     private final SharedTimer timer = new SharedTimer();
@@ -105,6 +107,7 @@ final class LocalRuntime implements NodeHost {
                         ? null
                         : new NodeImages(engine, stateDir.resolve("images"), Clock.systemUTC());
         this.volumes = engine == null ? null : new EngineVolumes(engine, Clock.systemUTC());
+        this.adoptions = engine == null ? null : new NodeAdoptions(engine, stateDir);
         this.tunnelKeys =
                 new TunnelKeys(stateDir.resolve("agent").resolve("tunnel-keys"), Clock.systemUTC());
         this.networks = onNetworks ? networks(config) : null;
@@ -163,11 +166,11 @@ final class LocalRuntime implements NodeHost {
 
     @Override
     public Optional<AdoptionApi.Adoptions> adoptions() {
-        return engine == null || images == null
+        return adoptions == null || images == null
                 ? Optional.empty()
                 : Optional.of(
                         new DaemonAdoptions(
-                                new NodeAdoptions(engine, stateDir.resolve("adoptions")),
+                                adoptions,
                                 images,
                                 () ->
                                         Thread.ofVirtual()
@@ -205,6 +208,31 @@ final class LocalRuntime implements NodeHost {
     public void start(Runnable changed) {
         onChange = changed;
         look(0);
+        if (adoptions != null) {
+            planRefresh(adoptions.guard());
+        }
+    }
+
+    private void planRefresh(ComposeGuard guard) {
+        timer.after(
+                RECHECK_INTERVAL.multipliedBy(WHOLE),
+                () -> Thread.ofVirtual().name("reserve names").start(() -> refresh(guard)));
+    }
+
+    private void refresh(ComposeGuard guard) {
+        try {
+            guard.refresh();
+            planRefresh(guard);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void releaseProjects() throws InterruptedException {
+        if (adoptions != null) {
+            adoptions.releaseAll();
+        }
     }
 
     @Override

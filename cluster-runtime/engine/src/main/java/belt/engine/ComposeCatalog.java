@@ -150,9 +150,12 @@ public final class ComposeCatalog {
         api.delete("/containers/" + id);
     }
 
-    /// Whether the engine has a container of the cluster's stack with this name.
-    public boolean hasTasks(String stack) throws InterruptedException {
-        return !get("/containers/json?all=1&" + labelled(StackLabel.NAME + "=" + stack)).isEmpty();
+    /// The IDs of the containers of the cluster's stack with this name, including the stopped ones.
+    public List<String> tasks(String stack) throws InterruptedException {
+        var ids = new ArrayList<String>();
+        get("/containers/json?all=1&" + labelled(StackLabel.NAME + "=" + stack))
+                .forEach(each -> ids.add(each.path("Id").asText()));
+        return ids;
     }
 
     /// @throws BeltException.Conflict if another running container uses one of the project's networks

@@ -103,6 +103,10 @@ public final class DockerEngine implements AutoCloseable {
         return new ComposeCatalog(api);
     }
 
+    public ReservedNames reservedNames() {
+        return new ReservedNames(this, api);
+    }
+
     /// Its images.
     public EngineImages images() {
         return new EngineImages(api);

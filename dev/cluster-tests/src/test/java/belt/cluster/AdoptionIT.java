@@ -35,6 +35,7 @@ class AdoptionIT {
     void keepsImagesAndDataThroughFailuresAndOntoASecondNode() throws Exception {
         Needs.assumeMet();
         Needs.assumeProgram("restic");
+        Needs.assumeProgram("python3");
         assumeTrue(Files.exists(Path.of("/usr/lib/postgresql")), "PostgreSQL is missing");
         assumeTrue(
                 Files.exists(Path.of("/var/cache/belt-judges/bin/docker-compose")),
@@ -51,6 +52,7 @@ class AdoptionIT {
         hasAllData();
 
         aFailureRestoresTheOldContainers();
+        removingTheClusterRestoresTheOldContainers();
         aKillAndARebootLeaveOneDatabase();
         System.out.println(sh.ok("shop up -y 2>&1"));
         hasAllData();
@@ -58,28 +60,70 @@ class AdoptionIT {
         assertThat(sh.ok("server 'docker-compose ps -aq'")).isEmpty();
         assertThat(sh.ok("shop compose up -d")).contains("nothing to do");
 
+        composeStartsOnlyAfterDown();
         editsAndRedeploymentsUseTheDirectories();
         assertThat(sh.ok(IMAGES)).isEqualTo(images);
-        aBackupHasTheFiles();
+        aBackupIsRestoredInPlace();
         theDataMovesAndTheOriginalStays(image);
+
+        sh.ok("server 'systemctl stop beltd'; shop down -y --accept-risk data-loss belt.yaml");
+        assertThat(sh.ok("server 'docker ps -aq'")).isEmpty();
     }
 
     private void aFailureRestoresTheOldContainers() throws InterruptedException {
         String old = sh.ok(RUNNING);
-        assertThat(sh.fails(1, "WEB_COMMAND=false shop up -y"))
+        sh.ok(
+                """
+                python3 -c 'import os, sqlite3; db = sqlite3.connect("app.db"); db.executescript("pragma journal_mode=wal; create table committed(x)"); os._exit(0)'
+                tee shop/app.db <app.db | server 'cat >app.db'
+                server 'cat >uploads/log; ! grep -q committed app.db' <app.db-wal
+                """);
+        assertThat(
+                        sh.fails(
+                                1,
+                                "WEB_COMMAND='sh -c \"cat /www/uploads/log >/app.db-wal; false\"' shop up -y"))
                 .contains("keeps /srv/shop/uploads", "stopping the containers", "are restored");
+        sh.ok("server 'grep -q committed app.db'");
         assertThat(sh.ok(RUNNING)).isEqualTo(old);
         hasAllData();
     }
 
-    private void aKillAndARebootLeaveOneDatabase() throws InterruptedException {
+    private void removingTheClusterRestoresTheOldContainers() throws InterruptedException {
+        String old = sh.ok(RUNNING);
+        killDuringAdoption();
+        System.out.println(sh.ok("shop down -y --accept-risk data-loss belt.yaml 2>&1"));
+        assertThat(sh.ok(RUNNING)).isEqualTo(old);
+        hasAllData();
+    }
+
+    private void composeStartsOnlyAfterDown() throws InterruptedException {
+        String running = sh.ok(RUNNING);
+        assertThat(
+                        sh.fails(
+                                1,
+                                "server 'docker container prune -f; DOCKER_HOST=unix:///run/belt/engine.sock docker-compose up -d'"))
+                .contains("already in use");
+        assertThat(sh.fails(1, "server 'docker-compose up -d'")).contains("adopted by belt");
+        assertThat(sh.ok(RUNNING)).isEqualTo(running);
+
+        sh.ok("shop compose down -y; server 'docker-compose up -d'");
+        addsARow();
+        sh.ok("server 'docker-compose down'");
+    }
+
+    private void killDuringAdoption() throws InterruptedException {
         sh.ok(
                 """
-                env -C shop belt compose up -d -y &>killed.log &
+                : >killed.log
+                env -C shop belt up -y &>killed.log &
                 until grep -q 'verifying the new' killed.log; do kill -0 $! || { cat killed.log; exit 1; }; sleep 0.1; done
                 kill -KILL $!
                 """);
         hasAllData();
+    }
+
+    private void aKillAndARebootLeaveOneDatabase() throws InterruptedException {
+        killDuringAdoption();
         assertThat(sh.run("server 'docker start shop-db'").code()).isNotZero();
         sh.ok("lab stop -y server; lab start server");
         hasAllData();
@@ -87,14 +131,15 @@ class AdoptionIT {
     }
 
     private void editsAndRedeploymentsUseTheDirectories() throws InterruptedException {
-        sh.ok(
-                "shop compose down -y; echo two | tee shop/motd.txt >shop/uploads/logo; shop compose up -d");
+        sh.ok("echo two | tee shop/motd.txt >shop/uploads/logo");
+        // The node reports with a delay that the subnet of Compose is free.
+        sh.await("shop compose up -d >&2 && echo deployed", "deployed");
         hasAllData();
         assertThat(sh.ok("fetch motd.txt; server 'cat motd.txt uploads/logo'"))
                 .isEqualTo("two\ntwo\ntwo");
     }
 
-    private void aBackupHasTheFiles() {
+    private void aBackupIsRestoredInPlace() {
         sh.ok(
                 """
                 server 'install /dev/stdin /usr/bin/restic; mkdir /srv/backups' <"$(command -v restic)"
@@ -105,6 +150,12 @@ class AdoptionIT {
                 """);
         assertThat(sh.ok("server 'RESTIC_PASSWORD=secret restic -r /srv/backups find photo'"))
                 .contains("_data/content/photo");
+        sh.ok(
+                "server 'echo damaged >uploads/photo'; shop volume restore -y --accept-risk data-loss shop_bind-data-uploads");
+        assertThat(
+                        sh.ok(
+                                "server 'cat uploads/photo; echo later >uploads/new'; fetch uploads/new 20 --retry 9 --retry-all-errors"))
+                .isEqualTo("photo\nlater");
         sh.ok("rm shop/compose.override.yaml; shop compose up -d --remove-orphans");
     }
 
@@ -124,6 +175,10 @@ class AdoptionIT {
         sh.await(
                 "fetch uploads/photo; fetch cache/thumbnail; fetch certs/key",
                 "photo\nthumbnail\nkey");
+        addsARow();
+    }
+
+    private void addsARow() throws InterruptedException {
         sh.await("fetch cgi-bin/order 60 | tee count", "\\d+");
         assertThat(sh.ok("cat count")).isEqualTo(Integer.toString(++orders));
     }

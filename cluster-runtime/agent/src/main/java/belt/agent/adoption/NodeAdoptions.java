@@ -24,10 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// This node's part of an adoption: {@link #prepare}, {@link #stop}, then {@link #finish} or {@link #undo}. A journal is written before
 /// the first change, and every operation can be repeated. Thread-safe: each project has a lock.
 public final class NodeAdoptions {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAdoptions.class);
     private static final RecordCodec<Journal> CODEC = RecordCodec.of(Journal.class);
     private static final Journal EMPTY =
             new Journal(new AdoptionRequest(List.of(), Map.of(), Map.of()), List.of(), List.of());
@@ -48,18 +51,23 @@ public final class NodeAdoptions {
     private final DockerEngine engine;
     private final ComposeCatalog compose;
     private final Path directory;
+    private final ComposeGuard guard;
     private final KeyedLocks locks = new KeyedLocks();
 
-    public NodeAdoptions(DockerEngine engine, Path directory) {
+    public NodeAdoptions(DockerEngine engine, Path stateDirectory) {
         this.engine = engine;
         this.compose = engine.compose();
-        this.directory = directory;
+        this.directory = stateDirectory.resolve("adoptions");
+        this.guard = new ComposeGuard(engine, stateDirectory.resolve("adopted"));
+    }
+
+    public ComposeGuard guard() {
+        return guard;
     }
 
     /// The projects whose adoption has begun and is neither finished nor undone.
     public List<String> unfinished() {
-        String[] journals = directory.toFile().list();
-        return journals == null ? List.of() : List.of(journals);
+        return ComposeGuard.projectsIn(directory);
     }
 
     /// Records how to restore the project, and creates the new volumes. The old containers keep running.
@@ -97,6 +105,7 @@ public final class NodeAdoptions {
                                                     whole,
                                                     List.copyOf(active),
                                                     List.copyOf(networks.values()))));
+                    guard.add(project, containers);
                     volumes(project, whole).create();
                 });
     }
@@ -155,7 +164,7 @@ public final class NodeAdoptions {
         }
     }
 
-    /// Removes the old containers.
+    /// Removes the old containers, and reserves their names.
     public void finish(String project) throws InterruptedException {
         locked(
                 project,
@@ -164,6 +173,7 @@ public final class NodeAdoptions {
                             containers(project, journal.request().containers())) {
                         compose.remove(each.id());
                     }
+                    guard.refresh(project);
                     volumes(project, journal.request()).removeOriginals();
                     forget(project);
                 });
@@ -175,12 +185,13 @@ public final class NodeAdoptions {
                 project,
                 journal -> {
                     if (!Deadline.in(REMOVAL_TIMEOUT)
-                            .await(POLL, () -> !compose.hasTasks(project))) {
+                            .await(POLL, () -> compose.tasks(project).isEmpty())) {
                         throw conflict(
                                 "the cluster's containers of project "
                                         + project
                                         + " have not been removed yet");
                     }
+                    guard.remove(project);
                     volumes(project, journal.request()).giveBack();
                     for (ComposeCatalog.SavedNetwork network : journal.networks()) {
                         restore(project, network);
@@ -204,6 +215,54 @@ public final class NodeAdoptions {
                     }
                     forget(project);
                 });
+    }
+
+    /// Undoes the unfinished adoptions and frees all reserved names, because the node is no longer in its cluster.
+    ///
+    /// @return false if a project may still be blocked; the log has the reason
+    public boolean releaseAll() throws InterruptedException {
+        var projects = new TreeSet<>(unfinished());
+        projects.addAll(guard.projects());
+        boolean released = true;
+        for (String project : projects) {
+            try {
+                release(project);
+            } catch (BeltException e) {
+                LOG.error(
+                        "cannot return project {} to Docker Compose: {}", project, e.getMessage());
+                released = false;
+            }
+        }
+        return released;
+    }
+
+    private void release(String project) throws InterruptedException {
+        locked(
+                project,
+                journal -> {
+                    for (String id : compose.tasks(project)) {
+                        engine.stop(id);
+                        new LogCheckpoint(engine.volumes()).runIfReadable(id);
+                        engine.remove(id);
+                    }
+                    for (ComposeCatalog.SavedNetwork network : journal.networks()) {
+                        String id = engine.networks().find(network.name()).orElse("");
+                        if (!id.isEmpty()
+                                && !compose.networks(project).containsKey(network.name())) {
+                            engine.networks().remove(id);
+                        }
+                    }
+                });
+        try {
+            undo(project);
+        } catch (BeltException e) {
+            for (ComposeContainer each : compose.containers()) {
+                if (each.project().equals(project) && compose.isBlocked(each.id())) {
+                    throw e;
+                }
+            }
+            LOG.warn("project {} was not started again: {}", project, e.getMessage());
+        }
     }
 
     /// The node removes the cluster's network of the same name shortly after its last container.

@@ -48,4 +48,9 @@ public record DaemonAdoptions(NodeAdoptions adoptions, NodeImages images, Runnab
     public List<String> unfinished() {
         return adoptions.unfinished();
     }
+
+    @Override
+    public boolean admits(String project) throws InterruptedException {
+        return adoptions.guard().admits(project);
+    }
 }

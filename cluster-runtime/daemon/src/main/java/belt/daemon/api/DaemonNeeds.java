@@ -2,6 +2,7 @@ package belt.daemon.api;
 
 import belt.agent.image.NodeImages;
 import belt.daemon.membership.ClusterNode;
+import belt.engine.ReservedNames;
 import belt.engine.TaskNames;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.node.NodeDisk;
@@ -33,8 +34,10 @@ public record DaemonNeeds(
     /// The container of an unknown task is kept too. The agent removes it once the leader has confirmed that it has no use.
     @Override
     public boolean container(String name, Map<String, String> labels) {
-        if (adopting()
-                .anyMatch(project -> project.equals(labels.get("com.docker.compose.project")))) {
+        if (labels.containsKey(ReservedNames.LABEL)
+                || adopting()
+                        .anyMatch(project ->
+                                project.equals(labels.get("com.docker.compose.project")))) {
             return true;
         }
         return TaskNames.findOwner(name, labels.getOrDefault("com.docker.swarm.task.name", ""))

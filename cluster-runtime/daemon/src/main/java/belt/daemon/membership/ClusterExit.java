@@ -70,6 +70,7 @@ public final class ClusterExit {
         } else {
             runtime.leaveNetworks();
         }
+        runtime.releaseProjects();
     }
 
     /// Stops everything and removes the stored state. The caller holds the lock.

@@ -49,6 +49,9 @@ public interface NodeRuntime {
     /// Removes the cluster's networks from the node, which leaves the cluster.
     void leaveNetworks() throws InterruptedException;
 
+    /// Returns adopted projects to Docker Compose, after the node's tasks have ended for good.
+    default void releaseProjects() throws InterruptedException {}
+
     /// The cluster's own images; empty on a node without an engine.
     default Optional<NodeImages> images() {
         return Optional.empty();

@@ -17,7 +17,7 @@ services:
     environment: {PGHOST: db, PGUSER: postgres, PGPASSWORD: secret}
     depends_on: {db: {condition: service_healthy}}
     ports: ["8080:80"]
-    volumes: ["./uploads:/www/uploads", "./certs:/www/certs:ro", "./motd.txt:/www/motd.txt"]
+    volumes: ["./uploads:/www/uploads", "./certs:/www/certs:ro", "./motd.txt:/www/motd.txt", "./app.db:/app.db"]
     stop_signal: SIGKILL
 volumes:
   data:

@@ -8,7 +8,7 @@ unset "${!COMPOSE_@}" "${!DOCKER_@}"
 
 lab() { env -C "$WORK/lab" belt "$@"; }
 shop() { env -C "$WORK/shop" belt "$@"; }
-fetch() { curl -sf --noproxy '*' -m "${2:-5}" "http://$(<"$WORK/address"):8080/$1"; }
+fetch() { curl -sf --noproxy '*' -m "${2:-5}" "${@:3}" "http://$(<"$WORK/address"):8080/$1"; }
 
 # server SCRIPT: runs in the project's directory on the server
 server() {
@@ -31,6 +31,7 @@ write_checkout() (
     mkdir -p "$WORK"/shop/{web,uploads}
     cd "$WORK/shop" || exit
     cp "$RESOURCES/compose.yaml" .
+    touch app.db
     echo one | tee motd.txt >uploads/logo
     printf '%s\n' '#!/bin/sh' 'echo' 'psql -qAtc "insert into orders default values; select count(*) from orders"' >web/order
     chmod +x web/order

@@ -157,7 +157,7 @@ public final class Adopter {
             throw e;
         }
         finish(name, node);
-        out.say("adopted " + name + "; do not start it with Docker Compose again");
+        out.say("adopted " + name + "; use belt compose in place of docker compose from now on");
     }
 
     private OpenAdoption begin(Adoption adoption) throws InterruptedException {

@@ -1,6 +1,8 @@
 package belt.http.swarm.adoption;
 
+import belt.core.BeltException;
 import belt.http.json.JsonBodies;
+import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
 import belt.http.swarm.image.ProgressReply;
@@ -21,6 +23,9 @@ public final class AdoptionApi {
     public interface Adoptions {
         List<String> unfinished();
 
+        /// Whether Docker Compose may create a container for the project.
+        boolean admits(String project) throws InterruptedException;
+
         String storeImage(String id) throws InterruptedException;
 
         void prepare(String project, AdoptionRequest request) throws InterruptedException;
@@ -34,7 +39,7 @@ public final class AdoptionApi {
         void undo(String project) throws InterruptedException;
     }
 
-    private static final int MAX_BODY_BYTES = 4 << 20;
+    private static final int MAX_BODY_BYTES = 8 << 20;
 
     private final Adoptions node;
 
@@ -42,8 +47,33 @@ public final class AdoptionApi {
         this.node = node;
     }
 
-    public void addTo(Router router) {
+    /// Adds the routes. The result also refuses containers of Docker Compose for adopted projects.
+    public ApiHandler extend(Router router) {
         router.on("POST", "/belt/v1/adoptions/{project}/{action}", this::answer);
+        return exchange -> {
+            if (exchange.method().equals("POST") && exchange.path().equals("/containers/create")) {
+                String project = projectOf(exchange.body(MAX_BODY_BYTES));
+                if (!project.isEmpty() && !node.admits(project)) {
+                    throw new ApiError(
+                            409,
+                            "project "
+                                    + project
+                                    + " was adopted by belt, and a second instance would write to the same data; use belt compose, or return to Docker Compose with: belt compose down");
+                }
+            }
+            router.answer(exchange);
+        };
+    }
+
+    /// Empty for a malformed request, which the engine reports more precisely.
+    private static String projectOf(byte[] container) {
+        try {
+            return JsonBodies.parse(container)
+                    .textMap("Labels")
+                    .getOrDefault("com.docker.compose.project", "");
+        } catch (ApiError | BeltException _) {
+            return "";
+        }
     }
 
     private void answer(Exchange exchange, List<String> parts)
