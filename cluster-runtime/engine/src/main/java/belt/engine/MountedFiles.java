@@ -76,9 +76,14 @@ public final class MountedFiles {
     /// A container that also mounts a parent directory could have replaced the file with a link to any file of the node.
     private static boolean staysInVolume(Path file) throws IOException {
         for (Path parent = file.getParent(); parent != null; parent = parent.getParent()) {
-            if ((parent.endsWith("_data")
-                            && !Files.isSymbolicLink(parent.resolve(ProjectMount.CONTENT)))
-                    || parent.endsWith("_data/" + ProjectMount.CONTENT)) {
+            if (parent.endsWith("belt-adopted")) {
+                Path entry = parent.resolve(file.getName(parent.getNameCount()));
+                return !Files.isSymbolicLink(entry)
+                        || Files.readSymbolicLink(entry)
+                                .resolve(entry.relativize(file))
+                                .equals(file.toRealPath());
+            }
+            if (parent.endsWith("_data") || parent.endsWith("_data/" + ProjectMount.CONTENT)) {
                 if (!file.toRealPath().startsWith(parent.toRealPath())) {
                     return false;
                 }
