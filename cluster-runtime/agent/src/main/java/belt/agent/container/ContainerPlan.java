@@ -20,6 +20,7 @@ import belt.model.TaskSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -78,18 +79,26 @@ record ContainerPlan(TaskWork work) {
     /// engine connects networks in random order and lets a driver choose only a prefix, so the others are `eth10`, `eth11` and so on.
     private Map<String, String> options(Place place, List<Place> all, boolean ingress) {
         if (!work.spec().dialect().has(Rule.DEFAULT_ROUTE_ON_ETH0)
-                || place.engine().ingress()
-                || (!ingress && expectsPeersOnEth0(work.spec().container()))
-                || all.stream().allMatch(each -> each.engine().internal())) {
+                || all.stream().allMatch(each -> each.engine().internal())
+                || all.stream().allMatch(each -> each.engine().ingress())) {
             return Map.of();
         }
-        return ingress
-                ? Map.of(NetworkPlugin.PREFIX, "eth1", NetworkPlugin.NO_GATEWAY, "true")
-                : Map.of(NetworkPlugin.PREFIX, "eth1");
+        boolean peersOnEth0 = expectsPeersOnEth0(work.spec().container());
+        if (place.engine().ingress()) {
+            return peersOnEth0 ? Map.of(NetworkPlugin.PREFIX, "eth1") : Map.of();
+        }
+        var options = new HashMap<String, String>();
+        if (!peersOnEth0) {
+            options.put(NetworkPlugin.PREFIX, "eth1");
+        }
+        if (ingress) {
+            options.put(NetworkPlugin.NO_GATEWAY, "true");
+        }
+        return options;
     }
 
     /// A container that names `eth0` but may not configure it can only want its address, as with `CONSUL_BIND_INTERFACE=eth0`. Other
-    /// containers cannot reach the address of the interface that the engine adds.
+    /// containers cannot reach the address of the interface with the default route.
     private static boolean expectsPeersOnEth0(ContainerSpec spec) {
         return !spec.privileged()
                 && spec.capabilityAdd().stream()

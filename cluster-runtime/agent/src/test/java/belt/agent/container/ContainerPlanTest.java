@@ -10,6 +10,7 @@ import belt.model.NetworkAttachment;
 import belt.model.ServiceSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ContainerPlanTest {
@@ -37,5 +38,29 @@ class ContainerPlanTest {
         assertThat(endpointOptions(plain)).containsKey(NetworkPlugin.PREFIX);
         assertThat(endpointOptions(binding)).isEmpty();
         assertThat(endpointOptions(router)).containsKey(NetworkPlugin.PREFIX);
+    }
+
+    @Test
+    void theIngressNetworkLeavesEth0ToAServiceThatBindsToIt() {
+        ServiceSpec spec =
+                Specs.service()
+                        .withDialect(Dialect.COMPOSE)
+                        .changeContainer(container -> container.env(List.of("INTERFACE=eth0")));
+        List<ContainerPlan.Place> places =
+                Stream.of("ingress", "shop")
+                        .map(name ->
+                                new ContainerPlan.Place(
+                                        new NetworkAttachment(name, List.of()),
+                                        new EngineSide(
+                                                name, name.equals("ingress"), List.of(), false)))
+                        .toList();
+
+        var attachments =
+                new ContainerPlan(Specs.work("a", spec))
+                        .container(spec.container(), List.of(), places)
+                        .attachments();
+
+        assertThat(attachments.getFirst().options()).containsOnlyKeys(NetworkPlugin.PREFIX);
+        assertThat(attachments.getLast().options()).containsOnlyKeys(NetworkPlugin.NO_GATEWAY);
     }
 }
