@@ -87,6 +87,10 @@ class ComposeCommandsTest {
         assertThat(run.out).contains("its node is down");
         compose(1, "up --wait");
         assertThat(run.err).contains("shop_db is not running: its node is down");
+        for (String command : List.of("cp db:/file .", "top", "kill -s HUP")) {
+            compose(7, command);
+            assertThat(run.err).contains("container of db: node " + worker.name() + " is down");
+        }
     }
 
     @Test
@@ -154,6 +158,20 @@ class ComposeCommandsTest {
                 task -> !task.running());
         ProjectLifecycle.keepStopped(cluster.api(), web, signaled);
         assertThat(cluster.api().services().require("shop_web").spec().stopped()).isTrue();
+    }
+
+    @Test
+    void aContainerIsFoundIfItsNextTaskNeverTookItOver() throws IOException {
+        write("web: {image: hello, restart: always}");
+        compose(0, "up -d");
+        String original = containers();
+        cluster.tasks().fail(FakeTasks.Step.PREPARE, FakeTask.ofService("shop_web"), "no network");
+
+        tasks("web").getFirst().exit(137);
+        awaitStatus("web", "restarting (no network)");
+        assertThat(containers()).isEqualTo(original);
+        compose(0, "kill");
+        assertThat(containers()).isEqualTo(original);
     }
 
     private String containers() {

@@ -1,7 +1,7 @@
 package belt.client;
 
 /// What only the engine of its node knows about a container.
-public record ContainerDetails(Health health) {
+public record ContainerDetails(Health health, int exitCode) {
     public enum Health {
         NONE,
         STARTING,
@@ -16,6 +16,7 @@ public record ContainerDetails(Health health) {
                     case "healthy" -> Health.HEALTHY;
                     case "unhealthy" -> Health.UNHEALTHY;
                     default -> Health.NONE;
-                });
+                },
+                (int) json.number("State", "ExitCode"));
     }
 }

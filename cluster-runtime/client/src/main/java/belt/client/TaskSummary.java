@@ -67,4 +67,36 @@ public record TaskSummary(
         ContainerStatus container = status.container();
         return container == null ? "" : container.containerId();
     }
+
+    /// Whether its container was stopped from outside, so that only the engine knows the exit code.
+    public boolean interrupted() {
+        ContainerStatus container = status.container();
+        return state().terminal() && container != null && container.exitCode() < 0;
+    }
+
+    /// This task with the container of an earlier one, which it has not taken over. A task that has failed keeps its own outcome.
+    public TaskSummary withContainerOf(TaskSummary holder) {
+        ContainerStatus container =
+                state() == TaskState.FAILED || state() == TaskState.REJECTED
+                        ? new ContainerStatus(holder.containerId(), 0, 0)
+                        : holder.status.container();
+        return new TaskSummary(
+                id,
+                serviceId,
+                slot,
+                holder.nodeId,
+                createdAt,
+                spec,
+                jobIteration,
+                desired,
+                new TaskStatus(
+                        state(),
+                        status.at(),
+                        status.message(),
+                        status.error(),
+                        container,
+                        status.ports()),
+                desiredText,
+                stateText);
+    }
 }

@@ -80,7 +80,8 @@ final class ComposeCp implements Command {
                     .withRemedy("belt compose cp --help");
         }
         project.requireUnambiguousCluster(call);
-        List<TaskSummary> tasks = containers(call, from.isLocal() ? to.service() : from.service());
+        String key = from.isLocal() ? to.service() : from.service();
+        List<TaskSummary> tasks = containers(call, key);
         if (from.isStream() && tasks.size() > 1) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,
@@ -91,23 +92,32 @@ final class ComposeCp implements Command {
                             + " containers, but standard input can be read only once; select one with --index");
         }
         for (TaskSummary task : from.isLocal() ? tasks : tasks.subList(0, 1)) {
-            var copy =
-                    new ContainerCopy(
-                            TaskConsole.node(call, task).containerFiles(task.containerId()),
-                            call.io().environment(),
-                            call.has(followLink),
-                            call.has(archive));
-            if (from.isStream()) {
-                copy.upload(call.io().in(), to.path());
-            } else if (from.isLocal()) {
-                copy.upload(from.path(), to.path());
-            } else if (to.isStream()) {
-                copy.download(from.path(), call.io().out());
-            } else {
-                copy.download(from.path(), to.path());
+            try {
+                copy(call, task, from, to);
+            } catch (BeltException.Unreachable e) {
+                throw TaskConsole.explain(call, task, key, e);
             }
         }
         return Exit.DONE;
+    }
+
+    private void copy(Call call, TaskSummary task, Location from, Location to)
+            throws InterruptedException {
+        var copy =
+                new ContainerCopy(
+                        TaskConsole.node(call, task).containerFiles(task.containerId()),
+                        call.io().environment(),
+                        call.has(followLink),
+                        call.has(archive));
+        if (from.isStream()) {
+            copy.upload(call.io().in(), to.path());
+        } else if (from.isLocal()) {
+            copy.upload(from.path(), to.path());
+        } else if (to.isStream()) {
+            copy.download(from.path(), call.io().out());
+        } else {
+            copy.download(from.path(), to.path());
+        }
     }
 
     private List<TaskSummary> containers(Call call, String key) throws InterruptedException {

@@ -10,7 +10,6 @@ import belt.client.ProcessClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
-import belt.model.TaskState;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.workspace.state.StateProblem;
 import java.util.Comparator;
@@ -47,12 +46,9 @@ final class ComposeExec implements Command {
         String key = call.argument(0);
         ServiceSummary service = project.deployed(call).services(manager, List.of(key)).getFirst();
         TaskSummary task =
-                DeployedProject.tasks(manager, service)
+                DeployedProject.running(manager, service).stream()
                         .filter(each ->
-                                (each.running() || each.state() == TaskState.STARTING)
-                                        && call.find(index)
-                                                .map(slot -> slot == each.slot())
-                                                .orElse(true))
+                                call.find(index).map(slot -> slot == each.slot()).orElse(true))
                         .min(Comparator.comparing(each -> !each.running() || each.stranded()))
                         .orElseThrow(() ->
                                 new BeltException.NotFound(
@@ -73,6 +69,10 @@ final class ComposeExec implements Command {
                         call.find(process.workdir).orElse(""),
                         process.readsInput(call),
                         call.has(process.detach));
-        return TaskConsole.exec(call, task, request, process.hasTerminal(call));
+        try {
+            return TaskConsole.exec(call, task, request, process.hasTerminal(call));
+        } catch (BeltException.Unreachable e) {
+            throw TaskConsole.explain(call, task, key, e);
+        }
     }
 }

@@ -49,21 +49,20 @@ final class ComposeKill implements Command {
             kill(call, selected);
             return Exit.DONE;
         }
+        var containers = new RunningContainers(call, selected.deployed());
         for (ServiceSummary service : selected.services().reversed()) {
             List<TaskSummary> tasks =
-                    DeployedProject.tasks(selected.manager(), service)
-                            .filter(TaskSummary::running)
-                            .toList();
-            for (TaskSummary task : tasks) {
-                TaskConsole.node(call, task)
-                        .processes()
-                        .signal(task.containerId(), call.get(signal));
-                selected.report(call, "signaled").accept(service);
-            }
+                    containers.visit(
+                            service,
+                            (task, node) -> {
+                                node.signal(task.containerId(), call.get(signal));
+                                selected.report(call, "signaled").accept(service);
+                            });
             if (call.get(signal).matches("(?i)(SIG)?(INT|QUIT|TERM)|2|3|15")) {
                 ProjectLifecycle.keepStopped(selected.manager(), service, tasks);
             }
         }
+        containers.requireAllReached();
         return Exit.DONE;
     }
 
@@ -74,8 +73,8 @@ final class ComposeKill implements Command {
                 ProjectLifecycle.stoppable(selected.manager(), selected.services());
         for (ServiceSummary service : services.reversed()) {
             for (TaskSummary task :
-                    DeployedProject.tasks(selected.manager(), service)
-                            .filter(each -> each.running() && !each.stranded())
+                    DeployedProject.running(selected.manager(), service).stream()
+                            .filter(each -> !each.stranded())
                             .toList()) {
                 try {
                     TaskConsole.node(call, task).processes().signal(task.containerId(), "SIGKILL");

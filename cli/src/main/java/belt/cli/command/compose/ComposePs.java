@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// `belt compose ps`.
@@ -115,18 +116,22 @@ final class ComposePs implements Command {
             DeployedProject deployed, ServiceSummary service, TaskSummary task, String node)
             throws InterruptedException {
         ContainerStatus container = task.status().container();
+        int reported = container == null ? 0 : container.exitCode();
+        Optional<ContainerDetails> details = deployed.findContainer(task);
         return new Row(
                 service.name() + "." + TaskName.slotOf(task),
                 deployed.key(service),
                 task.image().replaceFirst("@sha256:.*", ""),
                 node,
                 state(task),
-                deployed.findContainer(task)
+                details.filter(_ -> task.running())
                         .map(ContainerDetails::health)
                         .filter(health -> health != ContainerDetails.Health.NONE)
                         .map(Globals::word)
                         .orElse(""),
-                container == null ? 0 : container.exitCode(),
+                details.filter(_ -> task.interrupted())
+                        .map(ContainerDetails::exitCode)
+                        .orElse(reported),
                 task.status().error(),
                 Ports.text(service),
                 task.containerId());
@@ -136,7 +141,7 @@ final class ComposePs implements Command {
         if (task.stranded()) {
             return "unknown";
         }
-        if (task.status().exited() || task.state() == TaskState.SHUTDOWN) {
+        if (task.status().exited() || task.interrupted() || task.state() == TaskState.SHUTDOWN) {
             return "exited";
         }
         return task.desired() == TaskState.READY ? "restarting" : task.stateText();

@@ -4,11 +4,9 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
-import belt.cli.command.swarm.TaskConsole;
 import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.service.TaskName;
 import java.util.ArrayList;
@@ -47,19 +45,16 @@ final class ComposeTop implements Command {
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
         var rows = new ArrayList<Row>();
-        for (ServiceSummary service : deployed.services(manager, call.arguments())) {
-            for (TaskSummary task :
-                    DeployedProject.tasks(manager, service).filter(TaskSummary::running).toList()) {
-                TaskConsole.node(call, task)
-                        .processes()
-                        .list(task.containerId())
-                        .forEach(process ->
-                                rows.add(
-                                        new Row(
-                                                deployed.key(service),
-                                                TaskName.slotOf(task),
-                                                process)));
-            }
+        var containers = new RunningContainers(call, deployed);
+        for (ServiceSummary service : project.services(call, manager)) {
+            containers.visit(
+                    service,
+                    (task, node) -> {
+                        for (Map<String, String> process : node.list(task.containerId())) {
+                            rows.add(
+                                    new Row(deployed.key(service), TaskName.slotOf(task), process));
+                        }
+                    });
         }
         View<Row> view =
                 View.<Row>of("process", row -> row.value("PID"))
@@ -70,6 +65,7 @@ final class ComposeTop implements Command {
             view = view.column(title, row -> row.value(title));
         }
         call.out().list(view, rows);
+        containers.requireAllReached();
         return Exit.DONE;
     }
 }

@@ -2,11 +2,13 @@ package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ProcessClient;
 import belt.client.ProcessStreams;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.model.NodeState;
 import belt.operations.access.api.Apis;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -122,6 +124,31 @@ public final class TaskConsole {
     public static ClusterClient node(Call call, TaskSummary task) throws InterruptedException {
         Apis apis = call.apis();
         return apis.ofNode(apis.recentManager().nodes().require(task.nodeId()));
+    }
+
+    /// Names the cause if a request for a container has failed because its node is down. The request is worth trying first: a node that has
+    /// lost its managers may still respond.
+    public static BeltException explain(
+            Call call, TaskSummary task, String service, BeltException.Unreachable failure)
+            throws InterruptedException {
+        NodeSummary node;
+        try {
+            node = call.apis().recentManager().nodes().require(task.nodeId());
+        } catch (BeltException _) {
+            return failure;
+        }
+        return node.state() != NodeState.DOWN
+                ? failure
+                : new BeltException.Unreachable(
+                                failure.code(),
+                                "cannot reach the container of "
+                                        + service
+                                        + ": node "
+                                        + node.hostname()
+                                        + " is down",
+                                failure)
+                        .withDetail(String.valueOf(failure.getMessage()))
+                        .withRemedy("belt node ls");
     }
 
     private static boolean choosesApi(

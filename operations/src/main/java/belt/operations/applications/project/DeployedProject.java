@@ -12,8 +12,11 @@ import belt.core.Fanout;
 import belt.core.NaturalOrder;
 import belt.core.Outcome;
 import belt.core.StackLabel;
+import belt.model.ContainerReuse;
 import belt.model.ContainerSpec;
+import belt.model.NodeState;
 import belt.model.ServiceName;
+import belt.model.ServiceSpec;
 import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -86,6 +89,16 @@ public final class DeployedProject {
         return tasks(manager.tasks().samples(List.of(service), Map.of()), service);
     }
 
+    /// Those of {@link #tasks} whose container is running, including while it waits for its first health check.
+    public static List<TaskSummary> running(ClusterClient manager, ServiceSummary service) {
+        return tasks(manager, service)
+                .filter(task ->
+                        task.running()
+                                || (task.state() == TaskState.STARTING
+                                        && !task.containerId().isEmpty()))
+                .toList();
+    }
+
     private static Stream<TaskSummary> tasks(TaskSamples samples, ServiceSummary service) {
         return StreamSupport.stream(samples.pages(service).spliterator(), false)
                 .flatMap(page -> newest(page, service).stream());
@@ -94,13 +107,27 @@ public final class DeployedProject {
     private static List<TaskSummary> newest(List<TaskSummary> tasks, ServiceSummary service) {
         var newest = new TreeMap<String, TaskSummary>(NaturalOrder.INSTANCE);
         tasks.stream()
-                .filter(task ->
-                        task.desired() != TaskState.REMOVE
-                                && (!service.isJob()
-                                        || task.jobIteration() == service.jobIteration()))
+                .filter(task -> task.desired() != TaskState.REMOVE)
                 .sorted(Comparator.comparing(TaskSummary::createdAt))
-                .forEach(task -> newest.put(TaskName.slotOf(task), task));
-        return List.copyOf(newest.values());
+                .forEach(task ->
+                        newest.merge(
+                                TaskName.slotOf(task),
+                                task,
+                                (earlier, later) -> inherit(service.spec(), earlier, later)));
+        return newest.values().stream()
+                .filter(task -> !service.isJob() || task.jobIteration() == service.jobIteration())
+                .toList();
+    }
+
+    /// A container stays with the earlier task until the later one is prepared, which never happens if that one is stopped or rejected first.
+    private static TaskSummary inherit(ServiceSpec spec, TaskSummary earlier, TaskSummary later) {
+        boolean inherits =
+                later.containerId().isEmpty()
+                        && !earlier.containerId().isEmpty()
+                        && (later.nodeId().isEmpty() || later.nodeId().equals(earlier.nodeId()))
+                        && ContainerReuse.isSameDefinition(
+                                spec.withTask(earlier.spec()), spec.withTask(later.spec()));
+        return inherits ? later.withContainerOf(earlier) : later;
     }
 
     /// The IDs of the ended tasks whose containers have been replaced.
@@ -139,18 +166,20 @@ public final class DeployedProject {
                 .collect(Collectors.toSet());
     }
 
-    /// Asks the task's node; empty if the task is not running or the node cannot tell.
+    /// Asks the task's node; empty if the task is neither running nor interrupted, or the node cannot tell.
     public Optional<ContainerDetails> findContainer(TaskSummary task) throws InterruptedException {
         return Optional.ofNullable(containers(List.of(task)).get(task.id()));
     }
 
-    /// Inspects the containers of running tasks concurrently, and returns them by task id.
+    /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id.
     private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
                         .filter(task ->
-                                task.running() && !task.stranded() && !task.containerId().isEmpty())
+                                (task.running() || task.interrupted())
+                                        && !task.stranded()
+                                        && !task.containerId().isEmpty())
                         .toList();
         if (running.isEmpty()) {
             return Map.of();
@@ -169,6 +198,7 @@ public final class DeployedProject {
         var jobs = new ArrayList<Fanout.Job<Optional<ContainerDetails>>>();
         for (TaskSummary task : running) {
             nodes.find(task.nodeId())
+                    .filter(node -> node.state() != NodeState.DOWN)
                     .ifPresent(node ->
                             jobs.add(
                                     new Fanout.Job<>(

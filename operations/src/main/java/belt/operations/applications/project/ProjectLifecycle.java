@@ -87,8 +87,8 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
         Set<String> ids = signaled.stream().map(TaskSummary::id).collect(Collectors.toSet());
         Deadline.Condition exited =
                 () ->
-                        DeployedProject.tasks(manager, service)
-                                .noneMatch(task -> task.running() && ids.contains(task.id()));
+                        DeployedProject.running(manager, service).stream()
+                                .noneMatch(task -> ids.contains(task.id()));
         if (Deadline.in(grace).await(POLL_INTERVAL, exited)) {
             manager.services()
                     .change(service.id(), spec -> spec.withRunState(spec.runState().stop(null)));
