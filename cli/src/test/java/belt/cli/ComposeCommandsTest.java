@@ -76,6 +76,7 @@ class ComposeCommandsTest {
     @Test
     @Tag("full")
     void aTaskOnADownNodeDoesNotLookHealthy() throws IOException {
+        run.belt(0, "create", "512mb", "node2", "--bare");
         TestNode worker = cluster.addWorker();
         cluster.awaitReady();
         write("db: {image: hello, deploy: {placement: {constraints: [node.role==worker]}}}");
