@@ -7,7 +7,6 @@ import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
 import belt.agent.task.StartLimiter;
-import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -18,9 +17,6 @@ import belt.engine.LogQuery;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
-import belt.model.Dialect.Rule;
-import belt.model.Mount;
-import belt.model.NetworkAttachment;
 import belt.model.PortConfig;
 import belt.model.ProjectMount;
 import belt.model.PullLogin;
@@ -29,7 +25,6 @@ import belt.model.TaskOption;
 import belt.model.TaskStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -192,64 +187,12 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
                         EngineProblem.PULL, refusal.getMessage() + ": " + pullFailure.get());
     }
 
+    private ContainerInputs inputs() {
+        return new ContainerInputs(work, creator, engine, images, projectFiles, networks);
+    }
+
     private NewContainer wanted() throws InterruptedException {
-        List<Mount> files = new ArrayList<>(files());
-        List<ContainerPlan.Place> places = places();
-        writeNameFiles("")
-                .ifPresent(names -> files.addAll(names.mounts(work.spec().container(), files)));
-        ContainerSpec filled = new TaskTemplate(work).filledSpec();
-        if (projectFiles != null) {
-            filled =
-                    filled.change()
-                            .mounts(projectFiles.prepare(filled, FileUser.of(work, creator)))
-                            .build();
-        }
-        return sharedNetwork.join(
-                plan.container(
-                        filled.change().image(images.engineName(filled.image())).build(),
-                        files,
-                        places));
-    }
-
-    private List<ContainerPlan.Place> places() throws InterruptedException {
-        var places = new ArrayList<ContainerPlan.Place>();
-        for (NetworkAttachment each : plan.attachments()) {
-            places.add(new ContainerPlan.Place(each, networks.prepare(each.network())));
-        }
-        return places;
-    }
-
-    private Optional<IngressBypass> findBypass() throws InterruptedException {
-        boolean always = work.spec().dialect().has(Rule.PROJECT_DNS);
-        return plan.attachments().size() < 2 && !always
-                ? Optional.empty()
-                : IngressBypass.find(places(), always);
-    }
-
-    private Optional<NameFiles> nameFiles() {
-        return networks.nameDirectory().map(directory -> new NameFiles(directory, creator));
-    }
-
-    /// @return empty if the container keeps the engine's files
-    private Optional<NameFiles> writeNameFiles(String container) throws InterruptedException {
-        Optional<IngressBypass> bypass = findBypass();
-        Optional<NameFiles> names = nameFiles();
-        if (bypass.isEmpty() || names.isEmpty()) {
-            return Optional.empty();
-        }
-        names.get().write(work, container, bypass.get(), engine.networks());
-        return names;
-    }
-
-    private List<Mount> files() throws InterruptedException {
-        if (!work.hasFiles()) {
-            return List.of();
-        }
-        List<Mount> mounts = plan.files(work.files().place(work));
-        if (!creator.equals(work.id())) {
-            work.files().link(creator, work.id());
-        }
-        return mounts;
+        return sharedNetwork.join(inputs().prepare());
     }
 
     @Override
@@ -276,7 +219,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         }
         ContainerState started = require();
         whileRunning(started);
-        Optional<IngressBypass> bypass = started.ended() ? Optional.empty() : findBypass();
+        Optional<IngressBypass> bypass = started.ended() ? Optional.empty() : inputs().findBypass();
         if (bypass.isPresent()) {
             bypass.get().install(started);
         }
@@ -303,11 +246,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     private void prepareStart(String id) throws InterruptedException {
-        files(); // the files are gone if the machine rebooted after the container was created
-        if (projectFiles != null) {
-            projectFiles.update(work.spec().container(), FileUser.of(work, creator));
-        }
-        writeNameFiles(id);
+        inputs().refresh(id);
         hostPorts(); // a port in use fails the task before it runs
     }
 
@@ -536,7 +475,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
         } else if (!engine.list(TaskLabels.TASK_ID + "=" + creator).isEmpty()) {
             return; // another task has the container, and needs its name files
         }
-        nameFiles().ifPresent(NameFiles::delete);
+        inputs().nameFiles().ifPresent(NameFiles::delete);
     }
 
     @Override
