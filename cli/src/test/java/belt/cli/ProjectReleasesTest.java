@@ -8,6 +8,7 @@ import belt.client.SharedFile;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
+import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +21,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The releases, data and migrations of a Compose project, in a cluster in this process.
 @Tag("slow")
 class ProjectReleasesTest {
     private static final String WEB =
             "web: {image: hello, environment: [V], secrets: [key], deploy: {update_config: {monitor: 1ms}}}";
+    private static final String TOOL = "tool: {image: hello, profiles: [extra]}";
     private static final String MIGRATED =
             """
             migrate: {image: hello, environment: [V]}
@@ -268,5 +272,115 @@ class ProjectReleasesTest {
         assertThat(api.services().list()).isEmpty();
         compose(0, "-p shop down -v --plan");
         assertThat(run.out).contains("volume shop_a");
+    }
+
+    private void assertServices(String... names) {
+        assertThat(api.services().list())
+                .extracting(ServiceSummary::name)
+                .containsExactlyInAnyOrder(names);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--profile extra down;up -d web",
+                "--profile extra down",
+                "down tool",
+                "rm -s -f tool"
+            })
+    void aRollbackLeavesOutWhatWasRemovedBeforeTheDeployment(String removal) throws IOException {
+        write(WEB + "\n" + TOOL);
+        compose(0, "--profile extra up -d");
+        List.of(removal.split(";")).forEach(line -> compose(0, line));
+        deploy(2);
+        compose(0, "rollback -y");
+        assertVersion(1);
+        assertServices("shop_web");
+        compose(0, "rollback -y -d");
+        assertServices("shop_web", "shop_tool");
+    }
+
+    @Test
+    void anOrphanReturnsOnlyWithTheReleaseThatHadIt() throws IOException {
+        write(WEB + "\nold: {image: hello}");
+        deploy(1);
+        write(WEB);
+        for (int version = 1; version <= 2; version++) {
+            compose(0, "down --remove-orphans");
+            deploy(version);
+        }
+        compose(0, "rollback -y");
+        assertServices("shop_web");
+        compose(0, "rollback -y -d");
+        assertServices("shop_web", "shop_old");
+    }
+
+    @Test
+    void aRollbackStartsOnlyTheStoppedServicesThatTheDeploymentStarted() throws IOException {
+        write(WEB + "\n" + TOOL);
+        compose(0, "--profile extra up -d");
+        compose(0, "stop web tool");
+        deploy(2);
+        write(WEB);
+        compose(0, "up -d --remove-orphans");
+        for (int version : List.of(2, 1)) {
+            compose(0, "stop web");
+            compose(0, "rollback -y");
+            assertVersion(version);
+            assertThat(api.services().list())
+                    .filteredOn(each -> each.spec().stopped())
+                    .extracting(ServiceSummary::name)
+                    .containsExactly("shop_tool");
+        }
+    }
+
+    @Test
+    void mountsOutlastTheirReleases() throws IOException {
+        mount(0, "db", "'a:/data'");
+        write(WEB);
+        compose(0, "up -d --remove-orphans");
+        for (int version = 2; version <= StackReleases.MAX_RELEASES + 2; version++) {
+            deploy(version);
+        }
+        mount(10, "db", "'b:/data'");
+        mount(0, "cache", "'b:/cache'");
+        compose(0, "rollback -y");
+        mount(10, "cache", "'a:/cache'");
+        mount(0, "db", "'a:/data'");
+    }
+
+    @Test
+    void oldRemovedProjectsKeepOnlyTheirMounts() throws IOException {
+        write("db: {image: hello, secrets: [key], volumes: ['a:/data']}");
+        compose(0, "-p shop up -d");
+        compose(0, "-p shop down");
+        for (int i = 0; i < 25; i++) {
+            api.resources()
+                    .put(
+                            StackReleases.KIND,
+                            "preview" + i,
+                            StackReleases.NONE.withCurrentSaved(Release.of(List.of())));
+        }
+        // Another value of -p is another instance, which needs no consent.
+        compose(0, "-p last up -d");
+        compose(0, "-p last down");
+        assertThat(api.resources().list(StackReleases.KIND))
+                .hasSize(21)
+                .filteredOn(each -> each.value().currentSaved())
+                .hasSize(20);
+        assertThat(api.files().list(SharedFile.Kind.SECRET))
+                .extracting(SharedFile::name)
+                .containsExactly("last_key");
+        mount(10, "db", "'b:/data'");
+        assertThat(run.err).contains("volume shop_b instead of volume shop_a");
+        mount(0, "db", "'a:/data'");
+    }
+
+    @Test
+    void aProjectWithoutReleasesLeavesNoSecret() throws IOException {
+        write(WEB);
+        compose(0, "run -d web");
+        compose(0, "down --remove-orphans");
+        assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
     }
 }

@@ -20,7 +20,7 @@ final class CannedReleases {
 
     CannedReleases() {
         ServiceSpec web = ServiceSpec.ofImage("web", "hello:0").withLabel(StackLabel.NAME, "old");
-        var release = new Release(List.of(web), List.of(), List.of(), List.of(), "d1", List.of());
+        var release = Release.of(List.of(web)).withReplacedBy("d1");
         var releases =
                 new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());
         payloads.put(

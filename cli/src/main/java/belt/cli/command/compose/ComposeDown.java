@@ -96,12 +96,19 @@ final class ComposeDown implements Command {
         boolean reset = call.has(volumes) && call.arguments().isEmpty();
         // Plans saved by version 0.3.0 also remove one-off containers, secrets and configs.
         boolean legacy = PlanReview.FORMAT.orElse(0L) == 1;
+        boolean hasReleases =
+                releases.isPresent()
+                        || live.of(name).services().stream()
+                                .anyMatch(each -> !OneOff.isOne(each.spec()));
         var removal =
                 ProjectRemoval.of(
                         name,
                         live,
                         service -> scope.selects(service, orphans, orphans || legacy),
-                        !reset && !legacy && manager.resources().supports(StackReleases.KIND));
+                        hasReleases
+                                && !reset
+                                && !legacy
+                                && manager.resources().supports(StackReleases.KIND));
         Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =

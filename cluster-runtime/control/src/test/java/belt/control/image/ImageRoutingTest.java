@@ -316,6 +316,7 @@ class ImageRoutingTest {
                         List.of(),
                         List.of(),
                         "d1",
+                        List.of(),
                         List.of());
         var releases =
                 new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());

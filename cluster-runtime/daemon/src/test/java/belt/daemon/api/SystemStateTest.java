@@ -323,7 +323,7 @@ class SystemStateTest {
     }
 
     private static void storeRelease(ClusterClient client, ServiceSpec spec) {
-        var release = new Release(List.of(spec), List.of(), List.of(), List.of(), "d1", List.of());
+        var release = Release.of(List.of(spec)).withReplacedBy("d1");
         client.resources()
                 .put(
                         StackReleases.KIND,

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 /// @param networks the stack's own networks that the services use
 /// @param replacedBy the id of the latest deployment that started from this release
 /// @param failed the Compose services whose containers had exited with an error when the release was saved
+/// @param stopped the services that were stopped, and that the next deployment did not start
 public record Release(
         List<ServiceSpec> services,
         List<ServiceSpec> jobs,
         List<NetworkSpec> networks,
         List<Prerequisite> prerequisites,
         String replacedBy,
-        List<String> failed) {
+        List<String> failed,
+        List<String> stopped) {
     /// A service that another one waits for.
     ///
     /// @param healthy whether it has to be healthy, rather than only started
@@ -35,6 +37,11 @@ public record Release(
         networks = List.copyOf(networks);
         prerequisites = List.copyOf(prerequisites);
         failed = List.copyOf(failed);
+        stopped = List.copyOf(stopped);
+    }
+
+    public static Release of(List<ServiceSpec> services) {
+        return new Release(services, List.of(), List.of(), List.of(), "", List.of(), List.of());
     }
 
     /// A service's spec in the form that a release stores.
@@ -52,6 +59,10 @@ public record Release(
     }
 
     public Release withReplacedBy(String deployment) {
-        return new Release(services, jobs, networks, prerequisites, deployment, failed);
+        return new Release(services, jobs, networks, prerequisites, deployment, failed, stopped);
+    }
+
+    public Release withServices(List<ServiceSpec> others, List<String> stoppedOnes) {
+        return new Release(others, jobs, networks, prerequisites, replacedBy, failed, stoppedOnes);
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// @param skippedJobs the jobs of the current release that a rollback did not restore, because that would have run them again
 /// @param currentSaved whether the last of `earlier` is still the current release, which `compose down` saved before it removed services
 /// @param running whether the deployment is executing its steps, or was killed while it did
+/// @param remembered the last image and mounts of each Compose service, the most recent first; they outlast the releases, and are never restored
 public record StackReleases(
         List<Release> earlier,
         String deployment,
@@ -26,7 +27,8 @@ public record StackReleases(
         List<ServiceSpec> skippedJobs,
         boolean currentSaved,
         boolean running,
-        Origin origin) {
+        Origin origin,
+        List<ServiceSpec> remembered) {
     /// Where the latest deployment came from.
     ///
     /// @param directory the project directory on the operator's computer; empty if unknown
@@ -51,6 +53,7 @@ public record StackReleases(
         changed = List.copyOf(changed);
         prerequisites = List.copyOf(prerequisites);
         skippedJobs = List.copyOf(skippedJobs);
+        remembered = List.copyOf(remembered);
     }
 
     public StackReleases(
@@ -69,7 +72,8 @@ public record StackReleases(
                 skippedJobs,
                 /* currentSaved= */ false,
                 /* running= */ false,
-                Origin.UNKNOWN);
+                Origin.UNKNOWN,
+                List.of());
     }
 
     /// The releases before the current one, the oldest first.
@@ -108,7 +112,8 @@ public record StackReleases(
                         skippedJobs,
                         currentSaved,
                         running,
-                        origin)
+                        origin,
+                        remembered)
                 .bounded();
     }
 
@@ -123,7 +128,8 @@ public record StackReleases(
                 skippedJobs,
                 currentSaved,
                 /* running= */ false,
-                origin);
+                origin,
+                remembered);
     }
 
     public StackReleases withFinished(boolean succeeded) {
@@ -136,7 +142,8 @@ public record StackReleases(
                 skippedJobs,
                 currentSaved,
                 /* running= */ false,
-                origin);
+                origin,
+                remembered);
     }
 
     public StackReleases withCurrentSaved(Release current) {
@@ -149,7 +156,8 @@ public record StackReleases(
                 skippedJobs,
                 /* currentSaved= */ true,
                 running,
-                origin);
+                origin,
+                remembered);
     }
 
     /// The state after a complete rollback: the previous release is the current one.
@@ -164,6 +172,43 @@ public record StackReleases(
                 restored.jobs(),
                 /* currentSaved= */ false,
                 /* running= */ false,
-                origin);
+                origin,
+                remembered);
+    }
+
+    public StackReleases withRemembered(List<ServiceSpec> specs) {
+        return new StackReleases(
+                earlier,
+                deployment,
+                finished,
+                changed,
+                prerequisites,
+                skippedJobs,
+                currentSaved,
+                running,
+                origin,
+                specs);
+    }
+
+    /// What remains when the releases are deleted to make room; empty if no service had a mount.
+    public Optional<StackReleases> expired() {
+        return remembered.stream().allMatch(spec -> spec.container().mounts().isEmpty())
+                ? Optional.empty()
+                : Optional.of(
+                        new StackReleases(
+                                List.of(),
+                                "",
+                                /* finished= */ true,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                /* currentSaved= */ false,
+                                /* running= */ false,
+                                origin,
+                                remembered));
+    }
+
+    public boolean isExpired() {
+        return deployment.isEmpty() && !remembered.isEmpty();
     }
 }

@@ -64,6 +64,10 @@ record DataChange(String service, Path path, Location before, Location after) {
         return spec.container().mounts().stream().map(DataChange::target);
     }
 
+    static Stream<String> sources(ServiceSpec spec) {
+        return targets(spec).map(path -> locate(spec, path).source());
+    }
+
     private static Path target(Mount mount) {
         return Path.of("/", mount.target()).normalize();
     }

@@ -157,7 +157,7 @@ final class DataChanges {
                         Set.of());
             }
             if (step instanceof ReleaseStep.RecordRelease release) {
-                List<Release> history = release.seen().history();
+                List<Release> history = release.seen().longHistory();
                 return history.stream().flatMap(Release::specs).findAny().isEmpty()
                         ? findInFormerProject(manager, release)
                         : findIn(
@@ -231,7 +231,9 @@ final class DataChanges {
         List<ServiceSummary> services = manager.services().list();
         for (TypedResource<StackReleases> other :
                 manager.resources().list(StackReleases.KIND).stream()
-                        .sorted(Comparator.comparingLong(each -> -each.meta().version()))
+                        .sorted(
+                                Comparator.comparingLong(each ->
+                                        each.value().isExpired() ? 0 : -each.meta().version()))
                         .toList()) {
             List<ServiceSpec> live =
                     services.stream()
@@ -242,7 +244,11 @@ final class DataChanges {
                             .toList();
             StackReleases releases = other.value();
             var matches = new HashMap<String, ServiceSpec>();
-            Stream.concat(releases.savedSpecs(), live.stream())
+            Stream.concat(
+                            releases.isExpired()
+                                    ? releases.remembered().stream()
+                                    : releases.savedSpecs(),
+                            live.stream())
                     .filter(old ->
                             old.name().startsWith(other.name())
                                     && BackupSpecs.findVolume(old).isEmpty())
@@ -274,7 +280,8 @@ final class DataChanges {
         return Map.of();
     }
 
-    /// Using `-p` beside a running project makes a second instance, and so does copying its directory.
+    /// Using `-p` beside a running project makes a second instance, and so does copying its directory. So do two values of `-p`, with which
+    /// scripts start one instance after another.
     ///
     /// @param running whether the former project's services keep running
     /// @param complete whether it has all services of the new one
@@ -283,7 +290,9 @@ final class DataChanges {
             StackReleases.Origin now,
             boolean running,
             boolean complete) {
-        if (running && (former.nameOverridden() || now.nameOverridden())) {
+        if (running
+                ? former.nameOverridden() || now.nameOverridden()
+                : former.nameOverridden() && now.nameOverridden()) {
             return false;
         }
         Path before = Path.of(former.directory());

@@ -158,7 +158,7 @@ final class FileVersions {
         return wanted.files().stream().anyMatch(spec -> isSameFamily(spec, file.spec()));
     }
 
-    private static boolean isSameFamily(FileSpec one, FileSpec other) {
+    static boolean isSameFamily(FileSpec one, FileSpec other) {
         return one.kind() == other.kind() && family(one).equals(family(other));
     }
 

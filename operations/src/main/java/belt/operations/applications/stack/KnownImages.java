@@ -13,6 +13,7 @@ import belt.operations.workspace.cluster.HelloSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The images that a stack can use without asking a registry.
 ///
@@ -29,7 +30,11 @@ record KnownImages(ImageTags tags, List<ServiceSpec> own, List<ServiceSpec> live
                                 .find(ImageTags.KIND, ImageTags.NAME)
                                 .orElse(ImageTags.NONE)
                         : ImageTags.NONE,
-                releases.history().stream().flatMap(Release::specs).toList(),
+                Stream.concat(
+                                releases.history().stream().flatMap(Release::specs),
+                                releases.stored().remembered().stream()
+                                        .filter(KnownImages::isResolved))
+                        .toList(),
                 live.services().stream().map(ServiceSummary::spec).toList());
     }
 

@@ -17,7 +17,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);
 
     /// Everything, as with `docker stack deploy`, except autoscaled replicas. The counter that forces new tasks never decreases.
-    /// A stopped service is started.
+    /// A stopped service is started, unless the new spec is stopped too.
     record Whole() implements Ownership {
         @Override
         public ServiceSpec initial(ServiceSpec file) {
@@ -29,7 +29,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
             RunState state = live.runState();
             if (file.runState().isRestartOf(state)) {
                 state = state.restart(null);
-            } else if (state.stopped() || file.runState().isStartOf(state)) {
+            } else if ((state.stopped() && !file.stopped()) || file.runState().isStartOf(state)) {
                 state = state.start();
             }
             return file.keepingScaled(live.replicas())

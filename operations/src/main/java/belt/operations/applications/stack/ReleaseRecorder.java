@@ -20,6 +20,7 @@ final class ReleaseRecorder {
     private final Reporter out;
     private final StackPlan plan;
     private @Nullable Deployment deployment;
+    private ReleaseState beforeRollback = ReleaseState.EMPTY;
 
     ReleaseRecorder(Reporter out, StackPlan plan) {
         this.out = out;
@@ -64,11 +65,15 @@ final class ReleaseRecorder {
         ReleaseState state = read(manager, StackReleases.NONE);
         if (!state.changedBy(plan).isEmpty() && manager.resources().supports(StackReleases.KIND)) {
             new TagRecorder(manager).remember(state.current().specs().toList());
+            new ReleaseExpiry(manager, out).run();
             save(
                     manager,
-                    stored ->
-                            stored.withCurrentSaved(read(manager, stored).latest())
-                                    .withDeployment(RandomId.next()));
+                    stored -> {
+                        ReleaseState now = read(manager, stored);
+                        return stored.withCurrentSaved(now.latest())
+                                .withRemembered(now.remembered())
+                                .withDeployment(RandomId.next());
+                    });
         }
     }
 
@@ -94,7 +99,11 @@ final class ReleaseRecorder {
                             });
         } catch (BeltException.InvalidInput e) {
             // Keeping the older releases would make a rollback skip one.
-            forget(manager);
+            manager.resources()
+                    .change(
+                            StackReleases.KIND,
+                            plan.stack(),
+                            stored -> stored.flatMap(StackReleases::expired));
             warnUnrecorded(String.valueOf(e.getMessage()));
             return Optional.empty();
         }
@@ -122,6 +131,7 @@ final class ReleaseRecorder {
                                     seen.stored().withDeployment(id).withFinished(false));
                         });
         deployment = new Deployment(plan.stack(), id, true);
+        beforeRollback = seen;
     }
 
     private ReleaseState read(ClusterClient manager, StackReleases stored) {
@@ -167,6 +177,7 @@ final class ReleaseRecorder {
                                 return Optional.of(
                                         own.rollback()
                                                 ? releases.rolledBack()
+                                                        .withRemembered(beforeRollback.remembered())
                                                 : releases.withFinished(true));
                             });
         } else if (plan.services().noneMatch(ReleaseState::isOneOff)) {

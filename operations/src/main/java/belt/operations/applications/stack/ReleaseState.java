@@ -27,10 +27,8 @@ import java.util.stream.Stream;
 ///
 /// @param current the stack as it is
 record ReleaseState(StackReleases stored, Release current) {
-    static final ReleaseState EMPTY =
-            new ReleaseState(
-                    StackReleases.NONE,
-                    new Release(List.of(), List.of(), List.of(), List.of(), "", List.of()));
+    static final ReleaseState EMPTY = new ReleaseState(StackReleases.NONE, Release.of(List.of()));
+    private static final int MAX_REMEMBERED = 200;
 
     static ReleaseState read(ClusterClient manager, String stack, LiveStack live) {
         return of(
@@ -43,7 +41,10 @@ record ReleaseState(StackReleases stored, Release current) {
     static ReleaseState of(
             ClusterClient manager, String stack, LiveStack live, StackReleases stored) {
         LiveStack own = live.of(stack).withoutServices(service -> isOneOff(service.spec()));
-        if (own.services().isEmpty() && stored.finished() && !stored.currentSaved()) {
+        if (own.services().isEmpty()
+                && stored.finished()
+                && !stored.currentSaved()
+                && !stored.isExpired()) {
             return EMPTY; // new, or removed by a client that does not know releases
         }
         TaskSamples tasks = ServiceOutcome.tasks(manager, own.services());
@@ -72,8 +73,14 @@ record ReleaseState(StackReleases stored, Release current) {
                                         && ServiceOutcome.hasFailed(tasks, each))
                         .map(ServiceSummary::name)
                         .toList();
+        List<String> stopped =
+                own.services().stream()
+                        .filter(each -> each.spec().stopped())
+                        .map(ServiceSummary::name)
+                        .toList();
         return new ReleaseState(
-                stored, new Release(services, jobs, networks, stored.prerequisites(), "", failed));
+                stored,
+                new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped));
     }
 
     static boolean isOneOff(ServiceSpec spec) {
@@ -141,12 +148,94 @@ record ReleaseState(StackReleases stored, Release current) {
                                 current.failed().stream(),
                                 saved.failed().stream()
                                         .filter(name -> find(current.specs(), name).isEmpty()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     /// The current release and the earlier ones, the most recent first.
     List<Release> history() {
         return Stream.concat(Stream.of(latest()), stored.replaced().reversed().stream()).toList();
+    }
+
+    /// The history, followed by the remembered services that it no longer contains.
+    List<Release> longHistory() {
+        var releases = new ArrayList<>(history());
+        Set<String> known =
+                releases.stream()
+                        .flatMap(Release::specs)
+                        .map(ServiceSpec::name)
+                        .collect(Collectors.toSet());
+        releases.add(
+                Release.of(
+                        stored.remembered().stream()
+                                .filter(spec -> !known.contains(spec.name()))
+                                .toList()));
+        return releases;
+    }
+
+    /// The new value of {@link StackReleases#remembered}.
+    List<ServiceSpec> remembered() {
+        var last = new LinkedHashMap<String, ServiceSpec>();
+        longHistory().stream()
+                .flatMap(Release::specs)
+                .filter(spec ->
+                        spec.dialect().has(Dialect.Rule.CONFIRMED_DATA_CHANGES)
+                                && spec.backup().isEmpty())
+                .forEach(spec -> last.putIfAbsent(spec.name(), spec));
+        return last.values().stream()
+                .limit(MAX_REMEMBERED)
+                .map(ReleaseState::imageAndMounts)
+                .toList();
+    }
+
+    private static ServiceSpec imageAndMounts(ServiceSpec spec) {
+        return PinnedImage.withImage(
+                        ServiceSpec.ofImage(spec.name(), ""),
+                        spec.image(),
+                        spec.task().placement().platforms())
+                .withDialect(spec.dialect())
+                .withLabel(StackSpec.IMAGE_LABEL, StackSpec.writtenImage(spec))
+                .changeContainer(container ->
+                        container
+                                .mounts(spec.container().mounts())
+                                .imageVolumes(spec.container().imageVolumes()));
+    }
+
+    private boolean exists(String service) {
+        return find(current.specs(), service).isPresent();
+    }
+
+    /// The services that the operator has removed, and that the files no longer define.
+    private List<ServiceSpec> dropped(ReleaseStep.RecordRelease step) {
+        return latest().services().stream()
+                .filter(spec ->
+                        !exists(spec.name())
+                                && spec.backup().isEmpty()
+                                && !step.stack().services().containsKey(spec.name())
+                                && !step.project().inactive().contains(spec.name()))
+                .toList();
+    }
+
+    /// What a rollback of this deployment restores. Removing or stopping a service is part of an upgrade only if the deployment starts it
+    /// again, or creates a service that may be its successor.
+    private Release replacedBy(List<ServiceSpec> deployed, ReleaseStep.RecordRelease step) {
+        Set<String> started =
+                deployed.stream()
+                        .filter(spec -> !isOneOff(spec))
+                        .map(ServiceSpec::name)
+                        .collect(Collectors.toSet());
+        List<ServiceSpec> succeeded =
+                started.stream().allMatch(this::exists) ? List.of() : dropped(step);
+        Release latest = latest();
+        return latest.withServices(
+                        latest.services().stream()
+                                .filter(spec ->
+                                        exists(spec.name())
+                                                || started.contains(spec.name())
+                                                || succeeded.contains(spec))
+                                .toList(),
+                        current.stopped().stream().filter(name -> !started.contains(name)).toList())
+                .withReplacedBy(step.id());
     }
 
     /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one, and
@@ -156,6 +245,7 @@ record ReleaseState(StackReleases stored, Release current) {
         Release latest = latest();
         boolean resumes =
                 stored.currentSaved()
+                        && dropped(step).isEmpty()
                         && changing.stream()
                                 .allMatch(name ->
                                         find(deployed.stream(), name)
@@ -170,7 +260,16 @@ record ReleaseState(StackReleases stored, Release current) {
         } else if (!stored.finished() && !earlier.isEmpty()) {
             earlier.add(earlier.removeLast().withReplacedBy(step.id()));
         } else if (!latest.services().isEmpty()) {
-            earlier.add(latest.withReplacedBy(step.id()));
+            Release replaced = replacedBy(deployed, step);
+            if (latest.services().stream()
+                    .anyMatch(spec ->
+                            spec.backup().isEmpty() && !replaced.services().contains(spec))) {
+                // The project as it was before the removal is one release further back.
+                earlier.add(latest.withReplacedBy(stored.deployment()));
+            }
+            if (!replaced.services().isEmpty()) {
+                earlier.add(replaced);
+            }
         }
         return new StackReleases(
                 earlier,
@@ -181,6 +280,7 @@ record ReleaseState(StackReleases stored, Release current) {
                 step.skippedJobs(),
                 resumes,
                 /* running= */ true,
-                step.project().origin());
+                step.project().origin(),
+                remembered());
     }
 }

@@ -227,6 +227,12 @@ public final class RollbackPlanner {
                                 .orElse(spec));
             }
         }
+        for (String name : release.stopped()) {
+            if (live.service(name).map(current -> current.spec().stopped()).orElse(true)) {
+                services.computeIfPresent(
+                        name, (_, spec) -> spec.withRunState(spec.runState().stop(null)));
+            }
+        }
         services.values().forEach(this::requireOwnBinds);
         // After compose down, the backups return with the services.
         stored.savedSpecs()
@@ -239,7 +245,8 @@ public final class RollbackPlanner {
         release.networks().forEach(network -> networks.put(network.name(), network));
         var dependencies = new HashMap<String, List<Dependency>>();
         for (Release.Prerequisite each : release.prerequisites()) {
-            if (services.containsKey(each.service())) {
+            ServiceSpec needed = services.get(each.service());
+            if (needed != null && !needed.stopped()) {
                 dependencies
                         .computeIfAbsent(each.dependent(), _ -> new ArrayList<>())
                         .add(

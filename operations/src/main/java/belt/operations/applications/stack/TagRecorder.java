@@ -79,18 +79,15 @@ public record TagRecorder(ClusterClient manager) {
             return List.of();
         }
         String stack = KnownImages.project(specs.getFirst());
+        StackReleases releases =
+                manager.resources().find(StackReleases.KIND, stack).orElse(StackReleases.NONE);
         return Stream.concat(
                         manager.services().list().stream()
                                 .map(ServiceSummary::spec)
                                 .filter(spec -> LiveStack.belongs(spec.labels(), stack)),
-                        manager
-                                .resources()
-                                .find(StackReleases.KIND, stack)
-                                .orElse(StackReleases.NONE)
-                                .earlier()
-                                .reversed()
-                                .stream()
-                                .flatMap(Release::specs))
+                        Stream.concat(
+                                releases.earlier().reversed().stream().flatMap(Release::specs),
+                                releases.remembered().stream()))
                 .toList();
     }
 
