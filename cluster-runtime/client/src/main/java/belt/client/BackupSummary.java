@@ -9,6 +9,7 @@ import java.util.Optional;
 /// @param dataSet the id of the volume identity that the snapshot has
 /// @param error of the last run, unless a backup has succeeded since
 /// @param pruneError why expired snapshots remain
+/// @param hookSkipped whether the snapshot was taken without its `before` command
 public record BackupSummary(
         String volume,
         String repository,
@@ -18,7 +19,8 @@ public record BackupSummary(
         String error,
         Optional<Instant> checkedAt,
         boolean damaged,
-        String pruneError) {
+        String pruneError,
+        boolean hookSkipped) {
     public static final BackupSummary NONE = of(JsonObject.empty());
 
     static BackupSummary of(JsonObject status) {
@@ -31,7 +33,8 @@ public record BackupSummary(
                 status.text("Error"),
                 findTime(status, "CheckedAt"),
                 status.flag("Damaged"),
-                status.text("PruneError"));
+                status.text("PruneError"),
+                status.flag("BeforeSkipped"));
     }
 
     private static Optional<Instant> findTime(JsonObject status, String name) {

@@ -11,10 +11,12 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.JobStart;
 import belt.operations.data.DataWiring;
+import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.List;
 
 /// `belt volume backup`.
 final class VolumeBackup implements Command {
@@ -66,6 +68,14 @@ final class VolumeBackup implements Command {
                                 .convergence()
                                 .awaitRun(job.name());
                     }
+                    BackupHealth.of(
+                                    apis.recentManager(),
+                                    List.of(volume),
+                                    call.io().clock().instant())
+                            .values()
+                            .stream()
+                            .filter(health -> health.state() == BackupHealth.State.PARTIAL)
+                            .forEach(health -> call.out().warn(health.problem()));
                     call.out()
                             .result(Result.of("volume", volume.name(), "backed up"), volume.name());
                     call.out().next("belt volume snapshots " + volume.name());

@@ -86,9 +86,10 @@ final class VolumeSnapshots implements Command {
                 .column(
                         "STATE",
                         each ->
-                                each.id().equals(latest)
-                                        ? "latest"
-                                        : each.complete() ? "complete" : "incomplete")
+                                (each.id().equals(latest)
+                                                ? "latest"
+                                                : each.complete() ? "complete" : "incomplete")
+                                        + (each.hookSkipped() ? " (no new dump)" : ""))
                 .data(each -> {
                     var data = new LinkedHashMap<String, Object>();
                     data.put("id", each.shortId());
@@ -97,6 +98,9 @@ final class VolumeSnapshots implements Command {
                     data.put("source", snapshots.source(each));
                     data.put("complete", each.complete());
                     data.put("latest", each.id().equals(latest));
+                    if (each.hookSkipped()) {
+                        data.put("beforeSkipped", true);
+                    }
                     return data;
                 });
     }

@@ -93,7 +93,15 @@ final class Capture {
                         .toList()) {
             Path data = workloads.requireData(member);
             BackupSettings settings = member.settings();
-            if (!settings.before().isEmpty()
+            if (member.skipsHook()) {
+                restic.log()
+                        .accept(
+                                "skipping the before command of "
+                                        + member.volume()
+                                        + ": service "
+                                        + settings.service()
+                                        + " is stopped");
+            } else if (!settings.before().isEmpty()
                     && hooksRun.add(List.of(settings.service(), settings.before()))) {
                 workloads.runHook(settings);
             }

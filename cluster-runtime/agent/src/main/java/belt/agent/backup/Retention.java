@@ -41,10 +41,13 @@ final class Retention {
         long kept = 1;
         for (List<VolumeSnapshot> capture : newestFirst) {
             VolumeSnapshot first = capture.getFirst();
+            if (current.hookSkipped() && !first.hookSkipped() && first.complete()) {
+                continue; // A capture without a new dump never replaces one that has it.
+            }
             boolean wanted = first.pass() != VolumeSnapshot.Pass.LIVE && (keep <= 0 || kept < keep);
             if (!wanted) {
                 expired.addAll(capture);
-            } else if (first.complete()) {
+            } else if (first.complete() && first.hookSkipped() == current.hookSkipped()) {
                 kept++;
             }
         }

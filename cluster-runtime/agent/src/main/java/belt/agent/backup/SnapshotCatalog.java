@@ -82,6 +82,7 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                                             each.dataSet(),
                                             each.job(),
                                             each.complete(),
+                                            each.hookSkipped(),
                                             each.isEmpty()),
                                     _ ->
                                             new PriorityQueue<>(
@@ -157,7 +158,8 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                                     VolumeSnapshot.Pass.SINGLE,
                                     -1,
                                     -1,
-                                    true));
+                                    true,
+                                    false));
         }
         return Stream.of(VolumeSnapshot.Pass.values())
                 .filter(pass -> pass.name().equalsIgnoreCase(tag(entry, "pass")))
@@ -173,7 +175,8 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                                 pass,
                                 number(entry, "bytes"),
                                 number(entry, "disk"),
-                                complete.contains(capture)));
+                                complete.contains(capture),
+                                tag(entry, "before").equals("skipped")));
     }
 
     private static String tag(JsonValue entry, String name) {
@@ -213,6 +216,9 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                         "belt.pass=" + pass.name().toLowerCase(Locale.ROOT),
                         "belt.bytes=" + bytes,
                         "belt.disk=" + diskBytes);
+        if (plan.members().stream().anyMatch(BackupPlan.Member::skipsHook)) {
+            tags += ",belt.before=skipped";
+        }
         return List.of(
                 "--host",
                 HOST,

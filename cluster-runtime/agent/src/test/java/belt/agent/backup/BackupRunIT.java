@@ -89,4 +89,17 @@ class BackupRunIT {
                         () -> Instant.EPOCH.plus(Duration.ofHours(hours.incrementAndGet())));
         assertThatThrownBy(() -> programs.run("sleep", "600")).hasMessageContaining("suspended");
     }
+
+    @Test
+    void theBackupOfAStoppedServiceIsMarkedAndKeepsTheLastDump() throws Exception {
+        var job = new DirectoryJob(directory, directory + "/repository", Map.of());
+        job.write("data", "rows");
+        VolumeSnapshot dumped = job.backUp();
+        job.stopped = true;
+        VolumeSnapshot stopped = job.backUp();
+        assertThat(job.list().snapshots())
+                .containsExactly(dumped, stopped)
+                .extracting(VolumeSnapshot::hookSkipped)
+                .containsExactly(false, true);
+    }
 }

@@ -37,6 +37,7 @@ final class DirectoryJob implements BackupLeader, Workloads {
     final Restic restic;
     BackupStatus status;
     boolean trial;
+    boolean stopped;
     Step beforePause = () -> {};
 
     private final Path directory;
@@ -78,7 +79,7 @@ final class DirectoryJob implements BackupLeader, Workloads {
                 repository,
                 1,
                 "db",
-                "",
+                stopped ? "dump" : "",
                 BackupSettings.DEFAULT_BEFORE_TIMEOUT,
                 BackupSettings.DEFAULT_MAX_PAUSE,
                 BackupSettings.DEFAULT_TIMEOUT);
@@ -122,7 +123,8 @@ final class DirectoryJob implements BackupLeader, Workloads {
                 trial,
                 volumes.entrySet().stream()
                         .map(each ->
-                                new BackupPlan.Member(settings(each.getKey()), each.getValue()))
+                                new BackupPlan.Member(
+                                        settings(each.getKey()), each.getValue(), stopped))
                         .toList(),
                 "data",
                 status,

@@ -42,7 +42,8 @@ class SnapshotRulesTest {
                         VolumeSnapshot.Pass.SINGLE,
                         bytes,
                         bytes,
-                        complete));
+                        complete,
+                        false));
         return all.getLast();
     }
 
@@ -63,7 +64,8 @@ class SnapshotRulesTest {
                         data.pass(),
                         1,
                         1,
-                        true));
+                        true,
+                        false));
         return List.of(data, all.getLast());
     }
 

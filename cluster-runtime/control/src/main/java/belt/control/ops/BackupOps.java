@@ -220,7 +220,8 @@ public final class BackupOps {
                                         each,
                                         view.claim(each.volume())
                                                 .map(claim -> identity(view, claim))
-                                                .orElse(null))));
+                                                .orElse(null),
+                                        skipsHook(view, each))));
         Optional<ClusterRestore> restore = view.find(ClusterRestore.KIND, ClusterRestore.NAME);
         var scope =
                 new BackupScope(
@@ -237,6 +238,14 @@ public final class BackupOps {
                 status,
                 !status.repositoryId().isEmpty() || wasUsed(view, task, own.repository()),
                 creators.computeIfAbsent(own.repository(), _ -> task.id()).equals(task.id()));
+    }
+
+    /// A service that has crashed still fails its backup.
+    private static boolean skipsHook(View view, BackupSettings settings) {
+        return !settings.before().isEmpty()
+                && view.serviceByName(settings.service())
+                        .map(service -> service.spec().stopped())
+                        .orElse(true);
     }
 
     /// Whether an earlier run of the job has used the repository. Older nodes store no status.

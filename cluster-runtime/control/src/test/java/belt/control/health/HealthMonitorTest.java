@@ -240,7 +240,8 @@ class HealthMonitorTest {
                                                 VolumeSnapshot.Pass.SINGLE,
                                                 1,
                                                 1,
-                                                true)))));
+                                                true,
+                                                false)))));
         world.expect(60, "resolved backup-failed data", "resolved backup-overdue data");
     }
 

@@ -29,6 +29,7 @@ import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.RunState;
 import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.time.Instant;
@@ -60,6 +61,10 @@ class BackupOpsTest {
     }
 
     private Task start(String volume, String repository) {
+        return start(volume, repository, "db", "");
+    }
+
+    private Task start(String volume, String repository, String service, String before) {
         BackupSettings ofOlderVersion =
                 BackupSettings.findInScriptArguments(
                                 volume,
@@ -71,8 +76,8 @@ class BackupOpsTest {
                                         volume,
                                         repository,
                                         "3",
-                                        "db",
-                                        ""))
+                                        service,
+                                        before))
                         .orElseThrow();
         var task =
                 new TaskSpec(
@@ -151,7 +156,8 @@ class BackupOpsTest {
                             VolumeSnapshot.Pass.SINGLE,
                             1,
                             1,
-                            true));
+                            true,
+                            false));
         }
         return new SnapshotListing(BackupScope.UNKNOWN, snapshots);
     }
@@ -259,5 +265,20 @@ class BackupOpsTest {
         assertThat(call(other, null).status().check()).isEqualTo(damage);
         call(other, repaired);
         assertThat(call(data, null).status().check()).isEqualTo(repaired);
+    }
+
+    @Test
+    void skipsTheBeforeCommandOnlyOfAStoppedOrRemovedService() {
+        cluster.create(
+                Specs.mounting("idle", Map.of(), List.of("other"))
+                        .withRunState(RunState.INITIAL.stop(null)));
+        assertThat(
+                        List.of(
+                                start("data", "/a", "db", "dump"),
+                                start("other", "/b", "idle", "dump"),
+                                start("wal", "/c", "removed", "dump"),
+                                start("logs", "/d", "idle", "")))
+                .extracting(task -> call(task, null).members().getFirst().skipsHook())
+                .containsExactly(false, true, true, false);
     }
 }

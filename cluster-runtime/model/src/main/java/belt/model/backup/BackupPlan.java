@@ -22,7 +22,9 @@ public record BackupPlan(
         boolean repositoryUsed,
         boolean mayCreate) {
     /// @param identity that of the claim; null while a manager is too old to store it
-    public record Member(BackupSettings settings, @Nullable VolumeIdentity identity) {
+    /// @param skipsHook whether the `before` command cannot run because the operator has stopped or removed its service
+    public record Member(
+            BackupSettings settings, @Nullable VolumeIdentity identity, boolean skipsHook) {
         public String volume() {
             return settings.volume();
         }
@@ -37,7 +39,7 @@ public record BackupPlan(
         return new BackupPlan(
                 BackupScope.UNKNOWN,
                 false,
-                List.of(new Member(settings, null)),
+                List.of(new Member(settings, null, false)),
                 "",
                 BackupStatus.initial(settings.repository()),
                 false,

@@ -10,6 +10,7 @@ import java.time.Instant;
 /// @param bytes the total size of the files; -1 if unknown
 /// @param diskBytes the disk space that the files used; -1 if unknown
 /// @param complete whether the backup succeeded
+/// @param hookSkipped whether a `before` command of the capture did not run, so that its dump is older than the snapshot
 public record VolumeSnapshot(
         String id,
         Instant time,
@@ -21,7 +22,8 @@ public record VolumeSnapshot(
         Pass pass,
         long bytes,
         long diskBytes,
-        boolean complete) {
+        boolean complete,
+        boolean hookSkipped) {
     /// How the files were read.
     public enum Pass {
         /// In one pass.

@@ -41,7 +41,9 @@ public record BackupHealth(
         PENDING,
         OVERDUE,
         FAILED,
-        DAMAGED;
+        DAMAGED,
+        /// The files are saved, but the `before` command did not run.
+        PARTIAL;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -146,6 +148,13 @@ public record BackupHealth(
                             + " that was due at "
                             + missed.get()
                             + (phase == TaskState.RUNNING ? " is still running" : " did not run"));
+        }
+        if (result.hookSkipped() && sameData) {
+            return health.apply(
+                    State.PARTIAL,
+                    "the last backup of "
+                            + name
+                            + " has its files but no new dump: the before command did not run because its service was stopped");
         }
         return health.apply(
                 phase == TaskState.RUNNING

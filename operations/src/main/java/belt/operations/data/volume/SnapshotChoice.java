@@ -55,6 +55,7 @@ public record SnapshotChoice(SnapshotListing listing, String volume, String data
 
     String describe(VolumeSnapshot snapshot) {
         return snapshot.shortId()
+                + (snapshot.hookSkipped() ? " (no new dump)" : "")
                 + ", made at "
                 + snapshot.time().truncatedTo(ChronoUnit.SECONDS)
                 + " ("

@@ -21,7 +21,9 @@ class BackupHealthTest {
     private static final Instant GOOD = Instant.parse("2030-01-02T03:00:10Z");
     private static final VolumeIdentity IDENTITY = VolumeIdentity.create();
 
-    private static BackupHealth health(
+    private boolean hookSkipped;
+
+    private BackupHealth health(
             VolumeIdentity identity, int hoursLater, String state, String error) {
         var service =
                 new ServiceSummary(
@@ -63,7 +65,8 @@ class BackupHealthTest {
                                 "",
                                 Optional.empty(),
                                 false,
-                                "")),
+                                "",
+                                hookSkipped)),
                 List.of(Summaries.task("t", 0, Instant.EPOCH, "complete", state, now, error)),
                 now);
     }
@@ -84,5 +87,11 @@ class BackupHealthTest {
     @Test
     void theBackupOfReplacedDataDoesNotCount() {
         assertThat(health(VolumeIdentity.create(), 1, "complete", "").text()).isEqualTo("never");
+    }
+
+    @Test
+    void aBackupWithoutItsDumpIsPartial() {
+        hookSkipped = true;
+        assertThat(health(IDENTITY, 1, "complete", "").text()).isEqualTo(GOOD + " (partial)");
     }
 }

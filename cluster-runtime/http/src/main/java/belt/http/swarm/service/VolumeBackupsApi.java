@@ -53,6 +53,7 @@ public final class VolumeBackupsApi {
             json.text("Snapshot", status.lastGood().id());
             json.text("DataSet", status.lastGood().dataSet());
             json.time("SnapshotAt", status.lastGood().time());
+            json.flag("BeforeSkipped", status.lastGood().hookSkipped());
         }
         if (status.failure() != null) {
             json.text("Error", status.failure().error());
