@@ -109,6 +109,8 @@ final class CommandLines {
                     compose top -p absent
                     compose version
                     compose ps -p old
+                    compose images -p old
+                    compose port -p old web 80
                     compose logs -p old
                     machine active
                     machine config node1

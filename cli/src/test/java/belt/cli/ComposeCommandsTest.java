@@ -510,6 +510,20 @@ class ComposeCommandsTest {
     }
 
     @Test
+    void printsThePublishedAddressOfAPort() throws IOException {
+        write("web: {image: hello, ports: ['8080:80', '8053:80/udp', '81']}");
+        compose(0, "up -d");
+        compose(0, "port web 80");
+        assertThat(run.out).isEqualTo("0.0.0.0:8080\n");
+        compose(0, "port --protocol udp web 80");
+        assertThat(run.out).isEqualTo("0.0.0.0:8053\n");
+        compose(0, "port web 81");
+        assertThat(run.out.strip()).matches("0\\.0\\.0\\.0:\\d{5}");
+        compose(5, "port web 82");
+        compose(5, "port --index 2 web 80");
+    }
+
+    @Test
     void warnsUntilDockerBuildsExcludeTheKeys() throws IOException {
         write("web: {image: hello}");
         Files.writeString(folder.resolve("Dockerfile"), "FROM hello");

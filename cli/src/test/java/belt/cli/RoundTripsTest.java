@@ -2,27 +2,9 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.cli.term.Io;
-import belt.cli.term.Terminals;
-import belt.client.ImageClient;
-import belt.core.Sha256;
-import belt.core.tar.TarOutput;
-import belt.daemon.testkit.TestNode;
-import belt.model.image.ClusterImage;
-import belt.operations.applications.compose.Compose;
-import belt.operations.applications.compose.ComposeReader;
-import belt.operations.applications.compose.ProjectConverter;
-import belt.operations.applications.image.ServiceBuild;
-import belt.operations.workspace.invocation.Environment;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -70,12 +52,7 @@ class RoundTripsTest {
     @BeforeEach
     void start() throws Exception {
         cluster = HostedCluster.startAlone();
-        TestNode node = cluster.hosts().nodes().node("node1");
-        node.stop();
-        node.machine().keepingImages();
-        node.start();
-        cluster.hosts().nodes().awaitReady();
-        cluster.await("the node stores images", () -> cluster.node("node1").keepsImages());
+        StoredBuilds.enable(cluster);
         cluster.hosts().nodes().tasks().exit(task -> task.spec().job(), 0);
         write("file", "content");
         write("app/Dockerfile", "FROM scratch\nCOPY Dockerfile /\n");
@@ -112,7 +89,7 @@ class RoundTripsTest {
         var ofTwo = new HashMap<String, List<String>>();
         for (int pairs : List.of(1, 10)) {
             writeProject(pairs, pair);
-            storeBuilds();
+            StoredBuilds.store(cluster, 1);
             cluster.belt(commands[0]);
             for (String command : commands) {
                 List<String> trips = roundTrips(command, pairs);
@@ -187,45 +164,6 @@ class RoundTripsTest {
             write("dir" + i + "/app.conf", "setting");
         }
         write("compose.yaml", text.toString());
-    }
-
-    /// The node has no engine, so it is given the results of the builds.
-    private void storeBuilds() throws IOException {
-        var archive = new ByteArrayOutputStream();
-        byte[] layer = new byte[1024];
-        var tar = new TarOutput(archive);
-        tar.file(
-                "config.json",
-                "{\"architecture\":\"amd64\",\"os\":\"linux\",\"rootfs\":{\"type\":\"layers\",\"diff_ids\":[\"sha256:%s\"]}}"
-                        .formatted(Sha256.ofBytes(layer))
-                        .getBytes(StandardCharsets.UTF_8));
-        tar.file("layer.tar", layer);
-        tar.file(
-                "manifest.json",
-                "[{\"Config\":\"config.json\",\"Layers\":[\"layer.tar\"]}]"
-                        .getBytes(StandardCharsets.UTF_8));
-        tar.finish();
-        ImageClient images = cluster.api().images();
-        String digest = images.load(archive::writeTo, _ -> {});
-        Path folder = cluster.folder();
-        var silent = new PrintStream(OutputStream.nullOutputStream());
-        Environment environment =
-                new Io(
-                                InputStream.nullInputStream(),
-                                silent,
-                                silent,
-                                Terminals.NONE,
-                                cluster.operator().env,
-                                folder,
-                                folder,
-                                InstantSource.system(),
-                                () -> 0)
-                        .environment();
-        Compose compose = ComposeReader.read(List.of("compose.yaml"), folder, environment);
-        for (ServiceBuild build :
-                ProjectConverter.convert("shop", compose, environment).source().builds().values()) {
-            images.tag(ClusterImage.find(build.image()).orElseThrow().pinned(digest), _ -> {});
-        }
     }
 
     private void write(String name, String text) throws IOException {

@@ -47,7 +47,8 @@ public final class CannedApi implements AutoCloseable {
     private static final String TASK =
             """
             {"ID":"t1","ServiceID":"s1","Slot":1,"NodeID":"n1","DesiredState":"running","Spec":{"ContainerSpec":{"Image":"hello:1"}},
-            "Status":{"State":"running","Timestamp":"2026-05-04T10:00:00Z","ContainerStatus":{"ContainerID":"c0ffee"}}}\
+            "Status":{"State":"running","Timestamp":"2026-05-04T10:00:00Z","ContainerStatus":{"ContainerID":"c0ffee"},
+            "PortStatus":{"Ports":[{"Protocol":"tcp","TargetPort":80,"PublishedPort":8080,"PublishMode":"host"}]}}}\
             """;
 
     private volatile CannedReleases releases = new CannedReleases();

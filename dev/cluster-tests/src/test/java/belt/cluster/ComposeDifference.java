@@ -9,7 +9,8 @@ enum ComposeDifference {
     CHECKOUTS(
             "All checkouts of a project share its bind-mounted data. A file is not removed from a writable mount because another checkout"
                     + " lacks it, but deploying from that checkout restarts the containers with the mount."),
-    BUILDS("`up` and `run` always behave as if you had passed `--build`."),
+    BUILDS(
+            "`up` behaves as if you had passed `--build`. So does `run`, except for running dependencies and images deployed from `build`."),
     CONSENT(
             "A command that deletes data, or switches a service to other data, asks first. In a script, add `-y --accept-risk data-loss`."),
     EXIT_CODES(

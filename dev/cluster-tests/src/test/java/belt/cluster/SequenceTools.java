@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class SequenceTools {
     private final Terminal terminal;
     private final Path work;
     private List<Checkout> checkouts; // the current one is first
+    private boolean built;
     private String directory;
 
     SequenceTools(Terminal terminal, int seed) {
@@ -75,7 +77,12 @@ final class SequenceTools {
     }
 
     /// Runs in this JVM, since starting hundreds of others would take much of the test's time.
-    Operator.Result belt(List<String> arguments) throws IOException {
+    Operator.Result belt(List<String> words) throws IOException {
+        var arguments = new ArrayList<>(words);
+        built |= words.contains("build");
+        if (built && words.contains("run")) {
+            arguments.add(words.indexOf("run") + 1, "--build"); // ComposeDifference.BUILDS
+        }
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var io =

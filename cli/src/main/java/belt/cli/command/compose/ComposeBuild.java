@@ -14,6 +14,7 @@ import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.TagRecorder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,7 @@ final class ComposeBuild implements Command {
                         .imageBuilds(application.logins().sendable());
         for (BuiltImages.Built built :
                 builder.rebuild(builds, options -> override(call, compose, options))) {
+            new TagRecorder(call.apis().recentManager()).built(compose.name(), built.image());
             call.out().say("built " + built.image().repository());
             call.out().result(Result.of("image", built.image().name(), "built"));
         }

@@ -27,6 +27,8 @@ public final class ComposeCommands implements Catalog {
                 "compose cp",
                 "compose kill",
                 "compose top",
+                "compose images",
+                "compose port",
                 "compose version");
     }
 
@@ -48,6 +50,8 @@ public final class ComposeCommands implements Catalog {
             case "compose config" -> new ComposeConfig();
             case "compose build" -> new ComposeBuild();
             case "compose cp" -> new ComposeCp();
+            case "compose images" -> new ComposeImages();
+            case "compose port" -> new ComposePort();
             case "compose top" -> new ComposeTop();
             case "compose version" -> new ComposeVersion();
             case "compose kill" -> new ComposeKill();

@@ -62,7 +62,7 @@ final class ComposeRun implements Command {
             Opt.pairs("-l, --label", "KEY=VALUE").help("set a container label");
 
     private final ProcessOptions process = new ProcessOptions();
-    private final DeployOptions deploy = new DeployOptions();
+    private final DeployOptions deploy = new DeployOptions(/* oneOff= */ true);
     private final ProjectOptions project = new ProjectOptions("-f, --file", "--project-name");
 
     @Override

@@ -39,7 +39,7 @@ final class ComposeUp implements Command {
             Opt.flag("--no-recreate")
                     .help("start existing services without applying changes to them");
     private final Foreground foreground = new Foreground();
-    private final DeployOptions deploy = new DeployOptions();
+    private final DeployOptions deploy = new DeployOptions(/* oneOff= */ false);
     private final ProjectOptions project = new ProjectOptions();
 
     @Override

@@ -17,6 +17,7 @@ import belt.operations.applications.stack.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PublishedImages;
 import belt.operations.applications.stack.PullPolicy;
+import belt.operations.applications.stack.RunImages;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
@@ -38,7 +39,8 @@ final class DeployOptions {
 
     final Opt<Boolean> noDeps = Opt.flag("--no-deps").help("do not start dependencies");
     private final Opt<Boolean> build =
-            Opt.flag("--build").help("build images even if they have been pulled");
+            Opt.flag("--build")
+                    .help("build every image whose sources have changed, even if it was pulled");
     final Opt<Boolean> noBuild =
             Opt.flag("--no-build").help("pull images instead of building them, or fail");
     private final Opt<Pull> pull =
@@ -52,6 +54,13 @@ final class DeployOptions {
     private final Opt<Boolean> registryAuth =
             Opt.flag("--with-registry-auth")
                     .help("send your registry credentials even for public images");
+
+    private final boolean oneOff;
+
+    /// @param oneOff whether the command is `compose run`
+    DeployOptions(boolean oneOff) {
+        this.oneOff = oneOff;
+    }
 
     record Planned(Application application, ProjectPlan project) {}
 
@@ -107,6 +116,15 @@ final class DeployOptions {
         }
         StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);
+        if (oneOff && !call.has(build)) {
+            application =
+                    application.withSpec(
+                            new RunImages(manager, live, call.out())
+                                    .keepDeployed(
+                                            spec,
+                                            spec.serviceName(targets.getFirst()),
+                                            selected(call, spec, targets)));
+        }
         if (project.isNamedAfterDirectory(call)) {
             FormerStack.requireNone(spec, live);
         }
@@ -140,9 +158,7 @@ final class DeployOptions {
 
     /// The policies of the selected services. The registries of the others must not fail the command.
     private Map<String, PullPolicy> pulls(Call call, StackSpec spec, List<String> targets) {
-        Set<String> named =
-                targets.isEmpty() ? spec.services().keySet() : ProjectOptions.scoped(spec, targets);
-        Set<String> selected = call.has(noDeps) ? named : spec.withDependencies(named);
+        Set<String> selected = selected(call, spec, targets);
         var pulls = new HashMap<String, PullPolicy>();
         for (String service : spec.services().keySet()) {
             pulls.put(
@@ -157,5 +173,11 @@ final class DeployOptions {
                             });
         }
         return pulls;
+    }
+
+    private Set<String> selected(Call call, StackSpec spec, List<String> targets) {
+        Set<String> named =
+                targets.isEmpty() ? spec.services().keySet() : ProjectOptions.scoped(spec, targets);
+        return call.has(noDeps) ? named : spec.withDependencies(named);
     }
 }

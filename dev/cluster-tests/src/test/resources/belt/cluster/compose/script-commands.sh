@@ -41,6 +41,7 @@ head -c 20000000 /dev/urandom >large
 touch exchange/obsolete exchange/kept shared/settings
 
 expect given 'compose --ansi never build --build-arg WORD=given app >&2 && compose up -d >&2 && compose exec -T app cat /word'
+expect given 'touch app/dump; compose run --rm -T app cat /word; rm app/dump'
 expect 1 'compose top app | grep -c "sleep 3600"'
 
 expect 'one one one' 'compose cp tree app:/in && compose cp tree/. app:/data && compose cp tree app:/in/renamed &&

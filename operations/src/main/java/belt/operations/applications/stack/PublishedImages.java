@@ -58,7 +58,7 @@ public final class PublishedImages {
                 });
     }
 
-    private static StackSpec withBuilds(StackSpec stack, Map<String, ServiceBuild> builds) {
+    static StackSpec withBuilds(StackSpec stack, Map<String, ServiceBuild> builds) {
         return new StackSpec(
                 stack.name(),
                 stack.networks(),

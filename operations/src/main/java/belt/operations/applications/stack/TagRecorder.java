@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.model.image.AdoptedTag;
+import belt.model.image.ClusterImage;
 import belt.model.state.ImageTags;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
@@ -48,6 +49,25 @@ public record TagRecorder(ClusterClient manager) {
                 .anyMatch(each ->
                         KnownImages.digest(each).equals(digest)
                                 && AdoptedTag.isCopyOf(each.image(), KnownImages.digest(pulled)));
+    }
+
+    /// Records a result of `compose build` for {@link RunImages}. The entry's name has no tag, unlike those of registry images.
+    public void built(String project, ClusterImage image) {
+        if (manager.resources().supports(ImageTags.KIND)) {
+            var entry =
+                    new ImageTags.Entry(
+                            project,
+                            image.repository(),
+                            image.digest(),
+                            List.of(),
+                            Instant.EPOCH,
+                            List.of());
+            manager.resources()
+                    .change(
+                            ImageTags.KIND,
+                            ImageTags.NAME,
+                            stored -> Optional.of(stored.orElse(ImageTags.NONE).with(entry)));
+        }
     }
 
     /// Reverts the pulls of these tags. Other services keep the images that they have.
