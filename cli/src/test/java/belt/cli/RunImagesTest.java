@@ -7,6 +7,7 @@ import belt.operations.applications.stack.TagRecorder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +16,15 @@ import org.junit.jupiter.api.Test;
 class RunImagesTest {
     @AutoClose private HostedCluster cluster;
 
-    @Test
-    void runsEditedSourcesButKeepsRunningDependenciesAndRequestedBuilds() throws Exception {
+    @BeforeEach
+    void start() throws Exception {
         cluster = HostedCluster.startAlone();
         StoredBuilds.enable(cluster);
+    }
+
+    @Test
+    void runsEditedSourcesButKeepsRunningDependenciesAndRequestedBuilds() throws Exception {
+
         Path app = Files.createDirectory(cluster.folder().resolve("app"));
         Files.writeString(app.resolve("Dockerfile"), "FROM scratch\nCOPY . /\n");
         Files.writeString(
