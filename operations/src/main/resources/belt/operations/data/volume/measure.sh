@@ -10,6 +10,6 @@ case $(readlink content) in
 *) set -- . ;;
 esac
 du -skH "$1" 2>/dev/null | cut -f1
-find -H "$1" -type f -exec stat -c '%s %b' {} + 2>/dev/null |
+find -H "$1" -type f -exec stat -L -c '%s %b' {} + 2>/dev/null |
     awk '{ bytes += $1; hole = $1 - $2 * 512; if (hole >= 4096) holes += hole; if ($2 > blocks) blocks = $2 }
         END { printf "%.0f\n%.0f\n%.0f\n", bytes, holes, blocks * 512 }'
