@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.model.Availability;
 import belt.model.Role;
 import belt.model.ServiceSpec;
 import belt.model.placement.Candidate;
@@ -35,6 +36,11 @@ public final class Feasibility {
         List<Candidate> nodes = nodes(file, currentState);
         for (ClusterFile.Service service : file.services()) {
             ServiceSpec wanted = service.wanted();
+            if (nodes.isEmpty()) {
+                throw bad(service, "cannot run, because every node is drained")
+                        .withDetail(
+                                "add workers, or remove availability: drain from a group of machines");
+            }
             Requirements requirements = Requirements.of(wanted);
             List<Candidate> able =
                     nodes.stream()
@@ -49,7 +55,11 @@ public final class Feasibility {
                 Constraint constraint = Constraint.parse(rule);
                 if (able.stream().noneMatch(node -> Constraints.matches(constraint, node))) {
                     throw bad(service, "no node meets its constraint " + rule)
-                            .withDetail("the nodes: " + describe(able));
+                            .withDetail(
+                                    (file.machines().stream().anyMatch(Feasibility::isDrained)
+                                                    ? "the nodes that are not drained: "
+                                                    : "the nodes: ")
+                                            + describe(able));
                 }
             }
             long room = able.stream().filter(node -> Filter.suits(requirements, node)).count();
@@ -108,9 +118,18 @@ public final class Feasibility {
         return file.machines().stream().anyMatch(group -> group.provider().equals("generic"));
     }
 
-    private static List<Candidate> nodes(ClusterFile file, CurrentState currentState) {
+    private static boolean isDrained(ClusterFile.Machines group) {
+        return group.availability().equals(Optional.of(Availability.DRAIN));
+    }
+
+    /// The nodes that can have tasks once the file is applied.
+    static List<Candidate> nodes(ClusterFile file, CurrentState currentState) {
         var nodes = new ArrayList<Candidate>();
+        Set<String> named = Set.copyOf(file.names());
         for (ClusterFile.Machines group : file.machines()) {
+            if (isDrained(group)) {
+                continue;
+            }
             for (String name : group.names()) {
                 Map<String, String> labels =
                         Optional.ofNullable(currentState.nodes().get(name))
@@ -127,7 +146,7 @@ public final class Feasibility {
         currentState
                 .nodes()
                 .forEach((name, node) -> {
-                    if (!file.names().contains(name) && !currentState.made().contains(name)) {
+                    if (!named.contains(name) && !currentState.made().contains(name)) {
                         nodes.add(candidate(name, node.manager(), true, node.labels()));
                     }
                 });

@@ -75,9 +75,10 @@ final class FileServices {
         return objects;
     }
 
-    /// The file's machines as the nodes that they become.
+    /// The file's machines as the active nodes that they become.
     static List<PlannedNode> nodes(ClusterFile file) {
         return file.machines().stream()
+                .filter(ClusterFile.Machines::schedulable)
                 .flatMap(group ->
                         group.names().stream()
                                 .map(name ->

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.join.ClusterInit;
@@ -14,6 +15,7 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Changes a cluster's members, their roles and their labels.
 public record MemberChanges(
@@ -68,9 +70,20 @@ public record MemberChanges(
     }
 
     void markEngines(List<String> names, String options) throws InterruptedException {
-        for (String name : names) {
-            nodes.changeSpec(name, spec -> spec.withEngineOptions(options));
-        }
+        nodes.changeSpecs(names, spec -> spec.withEngineOptions(options));
+    }
+
+    void setAvailability(List<String> names, Availability availability, boolean declared)
+            throws InterruptedException {
+        Optional<Availability> applied = declared ? Optional.of(availability) : Optional.empty();
+        nodes.changeSpecs(
+                names,
+                spec ->
+                        spec.withAvailability(availability)
+                                .withLabels(
+                                        AppliedNode.of(spec.labels())
+                                                .withAvailability(applied)
+                                                .writtenTo(spec.labels())));
     }
 
     void setLabels(String name, Map<String, String> labels) throws InterruptedException {

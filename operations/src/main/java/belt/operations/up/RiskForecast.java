@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.placement.HostFacts;
@@ -91,8 +92,16 @@ record RiskForecast(
         var labelsById = new HashMap<String, Map<String, String>>();
         labels.forEach((name, wanted) ->
                 nodes.find(name).ifPresent(node -> labelsById.put(node.id(), wanted)));
+        var availability = new HashMap<String, Availability>();
+        only(UpStep.SetAvailability.class, steps)
+                .forEach(step ->
+                        step.names().forEach(name -> availability.put(name, step.availability())));
         for (NodeSummary node : nodes.all()) {
             NodeSpec spec = node.spec();
+            Availability wanted = availability.get(nodes.nameOf(node));
+            if (wanted != null) {
+                spec = spec.withAvailability(wanted);
+            }
             if (labelsById.containsKey(node.id())) {
                 spec = spec.withLabels(AppliedNode.merge(spec.labels(), labelsById.get(node.id())));
             }
@@ -114,6 +123,9 @@ record RiskForecast(
         }
         for (UpStep.Join join : only(UpStep.Join.class, steps).toList()) {
             for (String name : join.names()) {
+                if (availability.getOrDefault(name, Availability.ACTIVE) != Availability.ACTIVE) {
+                    continue;
+                }
                 Machine machine = current.machines().get(name);
                 HostFacts host =
                         machine != null && current.provisioned().contains(name)

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -24,9 +25,10 @@ public final class UnmanagedObjects {
 
     /// A line each, in the form of a plan's lines.
     public static List<PlannedChange> planned(ClusterFile file, CurrentState currentState) {
+        Set<String> named = Set.copyOf(file.names());
         var kept = new ArrayList<PlannedChange>();
         currentState.machines().keySet().stream()
-                .filter(name -> !file.names().contains(name) && !currentState.made().contains(name))
+                .filter(name -> !named.contains(name) && !currentState.made().contains(name))
                 .sorted(NaturalOrder.INSTANCE)
                 .forEach(name -> kept.add(PlannedChange.keep("machine", name, FOREIGN)));
         for (ClusterFile.Machines group : file.machines()) {
@@ -70,7 +72,9 @@ public final class UnmanagedObjects {
         if (node.manager() != group.manager() && !group.roleGiven() && !applied.manager()) {
             words.add("role " + (node.manager() ? "manager" : "worker"));
         }
-        if (node.availability() != Availability.ACTIVE) {
+        if (node.availability() != Availability.ACTIVE
+                && group.availability().isEmpty()
+                && applied.availability().isEmpty()) {
             words.add("availability " + Words.lower(node.availability()));
         }
         var labels = new LinkedHashMap<>(AppliedNode.visible(node.labels()));

@@ -48,6 +48,9 @@ public final class UpPlanner {
             adjust(group, currentState, steps);
             engines(group, currentState, steps);
         }
+        steps.addAll(
+                AvailabilityPlanner.plan(
+                        file, name -> !isFresh(name, currentState), currentState.nodes()));
         if (services.changes()) {
             steps.add(new UpStep.Deploy(services));
         }
@@ -199,6 +202,7 @@ public final class UpPlanner {
                 }
             }
         }
+        Set<String> newManagers = Set.copyOf(managers);
         if (currentState.nodes().isEmpty()) {
             String first = managers.removeFirst();
             steps.add(new UpStep.InitCluster(file.name(), first, file.pool()));
@@ -206,8 +210,10 @@ public final class UpPlanner {
         if (!managers.isEmpty()) {
             steps.add(new UpStep.Join(List.copyOf(managers), true));
         }
+        steps.addAll(AvailabilityPlanner.plan(file, newManagers::contains, Map.of()));
         if (!workers.isEmpty()) {
             steps.add(new UpStep.Join(List.copyOf(workers), false));
+            steps.addAll(AvailabilityPlanner.plan(file, Set.copyOf(workers)::contains, Map.of()));
         }
     }
 

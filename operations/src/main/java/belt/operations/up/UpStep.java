@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.ResourceClient;
 import belt.core.Secret;
 import belt.core.Words;
+import belt.model.Availability;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
@@ -290,6 +291,29 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public void execute(UpTarget target) throws InterruptedException {
             target.members().setLabels(name, labels);
+        }
+    }
+
+    /// @param declared false if the file no longer sets the availability of these nodes
+    record SetAvailability(List<String> names, Availability availability, boolean declared)
+            implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            String value = Words.lower(availability);
+            return PlannedChange.update(
+                    "node",
+                    String.join(", ", names),
+                    declared
+                            ? Phrase.of("node.declared-availability", "availability {0}", value)
+                            : Phrase.of(
+                                    "node.released-availability",
+                                    "availability {0}, no longer set by the file",
+                                    value));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.members().setAvailability(names, availability, declared);
         }
     }
 

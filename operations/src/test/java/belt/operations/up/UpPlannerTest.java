@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UpPlannerTest {
     private static final String FILE =
@@ -428,5 +430,50 @@ class UpPlannerTest {
                         FileServices.convert(file),
                         new LiveStack(List.of(), List.of(), services),
                         StackPlan.Leftovers.PRUNE));
+    }
+
+    @Test
+    void drainsNewManagersBeforeWorkersJoin() {
+        assertThat(
+                        lines(
+                                plan(
+                                        file(
+                                                FILE.replace(
+                                                        "role: manager",
+                                                        "role: manager, availability: drain")),
+                                        CurrentState.NOTHING)))
+                .containsSequence(
+                        "+ join     m2, m3  as managers",
+                        "~ node     m1, m2, m3  availability drain",
+                        "+ join     w1, w2  as workers");
+    }
+
+    @Test
+    void drainsExistingNodesAfterNewOnesHaveJoined() {
+        ClusterFile after =
+                file(
+                        FILE.replace("role: manager", "role: manager, availability: drain")
+                                .replace("w[1:2]", "w[1:3]"));
+        assertThat(lines(plan(after, asWished(file(FILE)))))
+                .endsWith(
+                        "~ node     w3  labels {tier=web}",
+                        "~ node     m1, m2, m3  availability drain");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "machines: [{name: m, role: manager, availability: off}] | active, pause or drain",
+                "machines: [{name: m, role: manager}, {name: w, max: 1, availability: pause}] | min or max",
+                "machines: [{name: m, role: manager, availability: drain}], services: {a: {image: a}} | every node is drained",
+                "machines: [{name: m, role: manager, availability: drain}, {name: w}], services: {a: {image: a, constraints: [node.role==manager]}} | no node meets",
+                "provider: aws, machines: [{name: m, role: manager, availability: drain}, {name: w, max: 1}], autoscale: {controller: service, budget: none} | every manager"
+            })
+    void rejectsAnAvailabilityThatCannotWork(String keys, String reason) {
+        assertThatThrownBy(() ->
+                        Feasibility.check(file("{cluster: c, " + keys + "}"), CurrentState.NOTHING))
+                .isInstanceOf(BeltException.InvalidInput.class)
+                .hasMessageContaining(reason);
     }
 }

@@ -15,6 +15,7 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -79,6 +80,23 @@ public final class NodeChanges {
                     return found.get() != null;
                 });
         change(found.get(), change);
+    }
+
+    /// Changes many nodes without listing the cluster for each of them.
+    public void changeSpecs(List<String> hostnames, UnaryOperator<NodeSpec> change)
+            throws InterruptedException {
+        if (hostnames.isEmpty()) {
+            return;
+        }
+        var known = apis.machineNodes(list());
+        for (String hostname : hostnames) {
+            Optional<NodeSummary> node = known.find(hostname);
+            if (node.isPresent()) {
+                change(node.get(), change);
+            } else {
+                changeSpec(hostname, change);
+            }
+        }
     }
 
     public void changeOperations(String hostname, UnaryOperator<NodeOperations> change)

@@ -1,6 +1,8 @@
 package belt.operations.up.clusterfile;
 
 import belt.client.JsonObject;
+import belt.core.Words;
+import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.group.GroupLabels;
 import java.io.IOException;
@@ -9,19 +11,27 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// What `up` set on a node: its role as a manager, and labels. Only that may be reverted. Stored in a label of the
+/// What `up` set on a node: its role as a manager, labels and availability. Only that may be reverted. Stored in a label of the
 /// node, so that every operator's belt sees it.
 ///
 /// @param manager whether a file made it a manager
 /// @param labels names of the labels that a file set
-public record AppliedNode(boolean manager, Set<String> labels) {
+/// @param availability the availability that a file set
+public record AppliedNode(
+        boolean manager, Set<String> labels, Optional<Availability> availability) {
     /// The node label that holds it.
     public static final String LABEL = "belt.yaml.applied";
 
     public AppliedNode {
         labels = Set.copyOf(labels);
+    }
+
+    public AppliedNode(boolean manager, Set<String> labels) {
+        this(manager, labels, Optional.empty());
     }
 
     /// @param all a node's labels
@@ -30,14 +40,22 @@ public record AppliedNode(boolean manager, Set<String> labels) {
             String text = all.getOrDefault(LABEL, "{}");
             JsonObject json = JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
             return new AppliedNode(
-                    json.text("role").equals("manager"), Set.copyOf(json.texts("labels")));
+                    json.text("role").equals("manager"),
+                    Set.copyOf(json.texts("labels")),
+                    Stream.of(Availability.values())
+                            .filter(each -> Words.lower(each).equals(json.text("availability")))
+                            .findFirst());
         } catch (IOException _) {
             return new AppliedNode(false, Set.of()); // overwritten: nothing is known to be a file's
         }
     }
 
     public AppliedNode withRole(boolean asManager) {
-        return new AppliedNode(asManager, labels);
+        return new AppliedNode(asManager, labels, availability);
+    }
+
+    public AppliedNode withAvailability(Optional<Availability> declared) {
+        return new AppliedNode(manager, labels, declared);
     }
 
     /// The node's labels with the file's: those that the file set and no longer names are removed, all others stay.
@@ -52,13 +70,14 @@ public record AppliedNode(boolean manager, Set<String> labels) {
         gone.removeAll(specified.keySet());
         merged.keySet().removeAll(gone);
         merged.putAll(specified);
-        return new AppliedNode(last.manager(), specified.keySet()).writtenTo(merged);
+        return new AppliedNode(last.manager(), specified.keySet(), last.availability())
+                .writtenTo(merged);
     }
 
     /// The labels with this record among them; without it if it is empty.
     public Map<String, String> writtenTo(Map<String, String> all) {
         var written = new LinkedHashMap<>(all);
-        if (!manager && labels.isEmpty()) {
+        if (!manager && labels.isEmpty() && availability.isEmpty()) {
             written.remove(LABEL);
             return written;
         }
@@ -69,6 +88,7 @@ public record AppliedNode(boolean manager, Set<String> labels) {
         if (!labels.isEmpty()) {
             json.put(List.copyOf(labels.stream().sorted().toList()), "labels");
         }
+        availability.ifPresent(value -> json.put(Words.lower(value), "availability"));
         written.put(LABEL, json.toString());
         return written;
     }

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import belt.model.Availability;
 import belt.model.ServiceSpec;
 import belt.model.state.ProxySettings;
 import belt.operations.applications.stack.Ownership;
@@ -106,6 +107,7 @@ public record ClusterFile(
     /// @param system whose packages they use; empty for what they say of themselves
     /// @param engine whether they get a container engine
     /// @param engineOptions as {@link belt.provision.EngineOptions#text}; empty for none
+    /// @param availability empty if the file does not set it
     /// @param labels node labels
     /// @param options more options of the provider
     /// @param where the place in the file, for messages
@@ -122,6 +124,7 @@ public record ClusterFile(
             Optional<SystemRelease> system,
             boolean engine,
             String engineOptions,
+            Optional<Availability> availability,
             Map<String, String> labels,
             Map<String, String> options,
             String where,
@@ -144,6 +147,7 @@ public record ClusterFile(
                 Optional<SystemRelease> system,
                 boolean engine,
                 String engineOptions,
+                Optional<Availability> availability,
                 Map<String, String> labels,
                 Map<String, String> options,
                 String where) {
@@ -159,10 +163,16 @@ public record ClusterFile(
                     system,
                     engine,
                     engineOptions,
+                    availability,
                     labels,
                     options,
                     where,
                     Set.of());
+        }
+
+        /// Whether the file lets them receive new tasks.
+        public boolean schedulable() {
+            return availability.orElse(Availability.ACTIVE) == Availability.ACTIVE;
         }
 
         /// The labels that their provider keeps.
@@ -188,6 +198,7 @@ public record ClusterFile(
                     system,
                     engine,
                     engineOptions,
+                    availability,
                     labels,
                     options,
                     where,
@@ -208,6 +219,7 @@ public record ClusterFile(
                     system,
                     engine,
                     engineOptions,
+                    availability,
                     labels,
                     theirOptions,
                     where,

@@ -5,6 +5,7 @@ import belt.core.NodePattern;
 import belt.core.ShellWords;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.model.Availability;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.file.OperatorFile;
@@ -42,6 +43,7 @@ public final class ClusterFileReader {
                     "min",
                     "max",
                     "role",
+                    "availability",
                     "size",
                     "provider",
                     "region",
@@ -137,6 +139,15 @@ public final class ClusterFileReader {
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
                     .withDetail(
                             "set role: manager on a group of machines; 1, 3 or 5 managers are recommended");
+        }
+        if (file.rules().service()
+                && machines.stream().noneMatch(group -> group.manager() && group.schedulable())) {
+            throw part(top, GroupKeys.KEY)
+                    .bad(
+                            YamlProblem.BAD_VALUE,
+                            "the controller runs on a manager, but every manager is drained or paused")
+                    .withDetail(
+                            "keep a manager active, or omit the key controller and run belt cluster autoscale");
         }
         return file;
     }
@@ -241,6 +252,8 @@ public final class ClusterFileReader {
                         : Optional.empty(),
                 hasEngine,
                 hasEngine ? EngineKeys.read(sharedEngine, engine).text() : "",
+                Optional.ofNullable(keys.get("availability"))
+                        .map(value -> value.read(ClusterFileReader::availability)),
                 keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of(),
                 options,
                 part.where());
@@ -270,6 +283,15 @@ public final class ClusterFileReader {
             case "manager" -> true;
             case "worker" -> false;
             default -> throw new IllegalArgumentException("expected manager or worker");
+        };
+    }
+
+    private static Availability availability(String text) {
+        return switch (text) {
+            case "active" -> Availability.ACTIVE;
+            case "pause" -> Availability.PAUSE;
+            case "drain" -> Availability.DRAIN;
+            default -> throw new IllegalArgumentException("expected active, pause or drain");
         };
     }
 

@@ -42,6 +42,7 @@ public record Group(String pattern, int min, int max, ClusterFile.Machines machi
                                 .map(SystemRelease::parse),
                         stored.engine(),
                         stored.engineOptions(),
+                        Optional.empty(),
                         stored.labels(),
                         stored.options(),
                         "group " + stored.pattern()));

@@ -42,6 +42,13 @@ final class GroupKeys {
                     pattern
                             + ": existing servers cannot have min or max, because belt cannot create them");
         }
+        if (machines.availability().isPresent()) {
+            throw part.require(keys, "availability")
+                    .bad(
+                            YamlProblem.BAD_VALUE,
+                            pattern + ": a group with min or max cannot have availability")
+                    .withDetail("the autoscaler drains and activates these nodes itself");
+        }
         int names = machines.names().size();
         int most = max == null ? names : max.read(text -> count(text, names));
         int least = min == null ? 0 : min.read(text -> count(text, names));

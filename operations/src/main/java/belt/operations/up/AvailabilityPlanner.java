@@ -1,0 +1,62 @@
+package belt.operations.up;
+
+import belt.model.Availability;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.ClusterFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// Compares the `availability` of a file's machines with that of their nodes.
+final class AvailabilityPlanner {
+    private record Change(Availability availability, boolean declared) {}
+
+    private AvailabilityPlanner() {}
+
+    /// Nodes are activated before others are drained, so that evicted tasks have a place to go.
+    ///
+    /// @param selected the names of the machines to compare
+    /// @param nodes the existing nodes; any other machine joins as an active node
+    static List<UpStep> plan(
+            ClusterFile file,
+            Predicate<String> selected,
+            Map<String, CurrentState.PresentNode> nodes) {
+        var changes =
+                new TreeMap<Change, List<String>>(
+                        Comparator.comparing(Change::availability).thenComparing(Change::declared));
+        for (ClusterFile.Machines group : file.machines()) {
+            for (String name : group.names().stream().filter(selected).toList()) {
+                CurrentState.PresentNode node = nodes.get(name);
+                Availability actual = node == null ? Availability.ACTIVE : node.availability();
+                Optional<Availability> applied =
+                        node == null
+                                ? Optional.empty()
+                                : AppliedNode.of(node.labels()).availability();
+                // Removing the key reverts only the file's own value, not one that an operator set
+                // later.
+                Availability wanted =
+                        group.availability()
+                                .orElse(
+                                        applied.equals(Optional.of(actual))
+                                                ? Availability.ACTIVE
+                                                : actual);
+                if (wanted != actual || !applied.equals(group.availability())) {
+                    changes.computeIfAbsent(
+                                    new Change(wanted, group.availability().isPresent()),
+                                    _ -> new ArrayList<>())
+                            .add(name);
+                }
+            }
+        }
+        var steps = new ArrayList<UpStep>();
+        changes.forEach((change, names) ->
+                steps.add(
+                        new UpStep.SetAvailability(
+                                List.copyOf(names), change.availability(), change.declared())));
+        return steps;
+    }
+}
