@@ -19,14 +19,16 @@ public final class MembershipClient {
     /// @param advertise the address by which other nodes reach it; empty = as configured on the node
     /// @param pool the ranges that networks get their subnets from; empty = the node's default
     /// @param maskLength the prefix length of a new network
+    /// @param expectedNodes the number of nodes to size the ingress network for; 0 if unknown
     /// @return the node's id
-    public String init(String advertise, List<String> pool, int maskLength) {
+    public String init(String advertise, List<String> pool, int maskLength, int expectedNodes) {
         var body =
                 JsonObject.empty()
                         .put("0.0.0.0:2377", "ListenAddr")
                         .put(advertise, "AdvertiseAddr")
                         .put(pool, "DefaultAddrPool")
                         .put((long) maskLength, "SubnetSize")
+                        .put((long) expectedNodes, "BeltExpectedNodes")
                         .put(JsonObject.empty(), "Spec");
         try {
             return String.valueOf(JsonObject.parseAny(api.post("/swarm/init", body)));

@@ -103,6 +103,7 @@ final class Training {
                                     0,
                                     List.of(),
                                     0,
+                                    0,
                                     false,
                                     ClusterSpec.DEFAULT,
                                     Availability.ACTIVE));

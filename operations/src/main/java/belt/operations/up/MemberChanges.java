@@ -28,9 +28,9 @@ public record MemberChanges(
         Evacuation evacuation,
         Progress progress) {
     /// Creates a cluster on a machine; harmless if it leads one already.
-    void init(String name, PoolRequest pool) throws InterruptedException {
+    void init(String name, PoolRequest pool, int expectedNodes) throws InterruptedException {
         Machine first = cluster.inventory().require(name);
-        clusterInit.init(first, pool, _ -> PoolCheck.REMEDY);
+        clusterInit.init(first, pool, expectedNodes, _ -> PoolCheck.REMEDY);
         markRole(name, true);
         cluster.activate(name);
         progress.note("initializing cluster " + cluster.name() + " on " + name);

@@ -205,7 +205,9 @@ public final class UpPlanner {
         Set<String> newManagers = Set.copyOf(managers);
         if (currentState.nodes().isEmpty()) {
             String first = managers.removeFirst();
-            steps.add(new UpStep.InitCluster(file.name(), first, file.pool()));
+            steps.add(
+                    new UpStep.InitCluster(
+                            file.name(), first, file.pool(), file.largest().names().size()));
         }
         if (!managers.isEmpty()) {
             steps.add(new UpStep.Join(List.copyOf(managers), true));

@@ -222,7 +222,8 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    record InitCluster(String cluster, String node, PoolRequest pool) implements UpStep {
+    record InitCluster(String cluster, String node, PoolRequest pool, int expectedNodes)
+            implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.create(
@@ -233,7 +234,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.members().init(node, pool);
+            target.members().init(node, pool, expectedNodes);
         }
     }
 

@@ -97,6 +97,14 @@ public final class IngressNetwork implements ControlLoop {
                 : Optional.of(NetworkAllocator.allocate(view, cluster, RandomId.next(), SPEC));
     }
 
+    /// The ingress network for a new cluster whose size is known before its nodes join.
+    ///
+    /// @throws BeltException.InvalidInput if no subnet is free
+    public static Network sizedFor(Cluster cluster, Node first, long expectedNodes) {
+        return NetworkAllocator.allocate(
+                cluster, List.of(), List.of(first), expectedNodes, RandomId.next(), SPEC);
+    }
+
     /// A manager that is too old for networks: it would stop at the first one in the log.
     public static Optional<Node> olderManager(View view) {
         return view.nodes().stream()

@@ -7,11 +7,14 @@ import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.Node;
+import belt.model.state.GroupPolicy;
 import belt.net.Cidr;
 import belt.net.FreeRanges;
+import belt.net.SubnetSizes;
 import belt.store.View;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,10 +54,42 @@ public final class NetworkAllocator {
     ///
     /// @throws BeltException.InvalidInput if a requested subnet is not available, or none is free
     public static Network allocate(View view, Cluster cluster, String id, NetworkSpec spec) {
+        return allocate(cluster, view.networks(), view.nodes(), expectedNodes(view), id, spec);
+    }
+
+    /// The size of the cluster with every autoscaled group at its maximum.
+    private static long expectedNodes(View view) {
+        Set<String> present =
+                view.nodes().stream()
+                        .map(node -> node.description().hostname())
+                        .collect(Collectors.toSet());
+        return view.nodes().size()
+                + view
+                        .find(GroupPolicy.KIND, GroupPolicy.NAME)
+                        .orElse(GroupPolicy.NONE)
+                        .groups()
+                        .stream()
+                        .mapToLong(group ->
+                                Math.max(
+                                        0,
+                                        group.max()
+                                                - group.names().stream()
+                                                        .filter(present::contains)
+                                                        .count()))
+                        .sum();
+    }
+
+    static Network allocate(
+            Cluster cluster,
+            Collection<Network> networks,
+            Collection<Node> nodes,
+            long expectedNodes,
+            String id,
+            NetworkSpec spec) {
         if (!spec.driver().equals(NetworkSpec.OVERLAY)) {
             return new Network(id, Meta.NEW, spec, 0, List.of());
         }
-        List<Taken> taken = taken(view);
+        List<Taken> taken = taken(networks, nodes);
         var subnets = new ArrayList<Network.Subnet>();
         for (NetworkSpec.Range range : spec.ranges()) {
             if (!range.subnet().isEmpty()) {
@@ -67,12 +102,12 @@ public final class NetworkAllocator {
             }
         }
         if (subnets.stream().noneMatch(each -> !isIpv6(each))) {
-            subnets.addFirst(subnet(freeIpv4(cluster, spec, taken)));
+            subnets.addFirst(subnet(freeIpv4(cluster, spec, expectedNodes, taken)));
         }
         if (spec.ipv6() && subnets.stream().noneMatch(NetworkAllocator::isIpv6)) {
             subnets.add(subnet(free(List.of(uniqueLocal(cluster)), IPV6_SUBNET, taken)));
         }
-        return new Network(id, Meta.NEW, spec, vni(view, cluster, spec), subnets);
+        return new Network(id, Meta.NEW, spec, vni(networks, cluster, spec), subnets);
     }
 
     private static boolean isIpv6(Network.Subnet subnet) {
@@ -80,15 +115,15 @@ public final class NetworkAllocator {
     }
 
     /// The ranges of other networks, and those that the nodes' hosts have routes to.
-    private static List<Taken> taken(View view) {
+    private static List<Taken> taken(Collection<Network> networks, Collection<Node> nodes) {
         var taken = new ArrayList<Taken>();
-        for (Network network : view.networks()) {
+        for (Network network : networks) {
             for (Network.Subnet subnet : network.subnets()) {
                 taken.add(
                         new Taken(Cidr.parse(subnet.range()), "network " + network.spec().name()));
             }
         }
-        for (Node node : view.nodes()) {
+        for (Node node : nodes) {
             for (String route : node.description().routes()) {
                 Cidr.find(route)
                         .filter(range -> range.prefix() > 0) // not the default route
@@ -130,37 +165,30 @@ public final class NetworkAllocator {
         }
     }
 
-    /// The ingress network has an address for every task with published ports, so it is 256 times as large as others, or
-    /// as large as a sixteenth of the pool.
-    private static Cidr freeIpv4(Cluster cluster, NetworkSpec spec, List<Taken> taken) {
+    private static Cidr freeIpv4(Cluster cluster, NetworkSpec spec, long nodes, List<Taken> taken) {
         List<Cidr> pools =
                 cluster.addressPool().stream()
                         .map(Cidr::parse)
                         .filter(pool -> !pool.isIpv6())
                         .toList();
-        int size = cluster.subnetSize();
-        if (spec.ingress()) {
-            for (Cidr pool : pools) {
-                int large = Math.min(size, Math.max(size - 8, pool.prefix() + 4));
-                var found = FreeRanges.first(List.of(pool), large, ranges(taken));
-                if (found.isPresent()) {
-                    return found.get();
-                }
-            }
-        }
-        return free(pools, size, taken);
+        return new SubnetSizes(pools, cluster.subnetSize(), nodes)
+                .findFree(spec.ingress(), ranges(taken))
+                .orElseThrow(() -> exhausted(pools, cluster.subnetSize()));
     }
 
     private static Cidr free(List<Cidr> pools, int prefix, List<Taken> taken) {
         return FreeRanges.first(pools, prefix, ranges(taken))
-                .orElseThrow(() ->
-                        bad(
-                                "no /%d subnet is free in %s, the cluster's address pool"
-                                        .formatted(
-                                                prefix,
-                                                pools.stream()
-                                                        .map(Cidr::toString)
-                                                        .collect(Collectors.joining(", ")))));
+                .orElseThrow(() -> exhausted(pools, prefix));
+    }
+
+    private static BeltException exhausted(List<Cidr> pools, int prefix) {
+        return bad(
+                "no /%d subnet is free in %s, the cluster's address pool"
+                        .formatted(
+                                prefix,
+                                pools.stream()
+                                        .map(Cidr::toString)
+                                        .collect(Collectors.joining(", "))));
     }
 
     private static List<Cidr> ranges(List<Taken> taken) {
@@ -178,8 +206,8 @@ public final class NetworkAllocator {
         return SubnetRequest.read(new NetworkSpec.Range(range.toString(), "", "", Map.of()));
     }
 
-    private static int vni(View view, Cluster cluster, NetworkSpec spec) {
-        Set<Integer> used = view.networks().stream().map(Network::vni).collect(Collectors.toSet());
+    private static int vni(Collection<Network> networks, Cluster cluster, NetworkSpec spec) {
+        Set<Integer> used = networks.stream().map(Network::vni).collect(Collectors.toSet());
         String wanted = spec.driverOptions().getOrDefault(VNI_OPTION, "");
         if (!wanted.isEmpty()) {
             return wishedVni(wanted, used);

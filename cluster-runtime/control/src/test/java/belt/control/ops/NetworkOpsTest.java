@@ -31,7 +31,9 @@ import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.state.GroupPolicy;
 import belt.store.Action;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -371,5 +373,50 @@ class NetworkOpsTest {
 
     private List<AttachedContainer> attached() {
         return cluster.store.read(view -> List.copyOf(view.attachedContainers()));
+    }
+
+    @Test
+    void newNetworksGrowWithTheClusterAndExistingOnesStay() {
+        joinWorkers(1, 49);
+        Network early = networks.create(spec("early"));
+        assertThat(subnets(early).getFirst()).endsWith("/24");
+        joinWorkers(50, 299);
+        assertThat(subnets(networks.create(spec("late"))).getFirst()).endsWith("/19");
+        assertThat(subnets(networks.create(spec("own", range("10.99.0.0/24")))))
+                .containsExactly("10.99.0.0/24");
+        List<Network> stored = cluster.store.read(view -> List.copyOf(view.networks()));
+        assertThat(stored).extracting(Network::subnets).contains(early.subnets());
+    }
+
+    @Test
+    void autoscaledGroupsCountOnceWithTheirMaximum() {
+        joinWorkers(1, 40);
+        allowWorkers(49);
+        assertThat(subnets(networks.create(spec("small"))).getFirst()).endsWith("/24");
+        allowWorkers(3000);
+        assertThat(subnets(networks.create(spec("large"))).getFirst()).endsWith("/16");
+    }
+
+    private void joinWorkers(int first, int last) {
+        for (int i = first; i <= last; i++) {
+            cluster.join(Specs.node("w" + i));
+        }
+    }
+
+    private void allowWorkers(int max) {
+        var group =
+                new GroupPolicy.MachineGroup(
+                        "w[1:3000]", 0, max, "", "", "", "", "", true, Map.of(), Map.of());
+        var policy =
+                new GroupPolicy(
+                        List.of(group),
+                        GroupPolicy.Controller.FOREGROUND,
+                        "none",
+                        1,
+                        Duration.ZERO,
+                        Duration.ZERO);
+        cluster.propose(
+                new Action.PutResource(
+                        GroupPolicy.KIND.encode(GroupPolicy.NAME, policy), Action.ANY_VERSION));
     }
 }

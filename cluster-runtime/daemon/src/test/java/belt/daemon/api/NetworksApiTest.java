@@ -15,6 +15,7 @@ import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -199,5 +200,15 @@ class NetworksApiTest {
                         "503 Service Unavailable", "Worker nodes can't be used to view or modify");
         assertThat(ask("POST", "/networks/create", "{'Name':'x','Driver':'overlay'}"))
                 .contains("403 Forbidden", "Cannot create a multi-host network from a worker node");
+    }
+
+    @Test
+    void aNewClusterSizesItsIngressForTheExpectedNodes() throws Exception {
+        try (var large = TestCluster.builder().start()) {
+            asked = large.machine("first");
+            asked.start();
+            asked.api().membership().init("", List.of("10.200.0.0/16"), 24, 3000);
+            assertThat(get("/networks/ingress")).contains("10.200.0.0/19");
+        }
     }
 }

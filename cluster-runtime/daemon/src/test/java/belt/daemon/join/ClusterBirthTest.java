@@ -27,6 +27,7 @@ class ClusterBirthTest {
                         dataPathPort,
                         pools,
                         subnetSize,
+                        0,
                         false,
                         ClusterSpec.DEFAULT,
                         Availability.ACTIVE);

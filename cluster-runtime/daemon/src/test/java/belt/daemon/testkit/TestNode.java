@@ -164,7 +164,16 @@ public final class TestNode {
                     .entry()
                     .init(
                             new LocalNode.InitRequest(
-                                    "", "", "", 0, List.of(), 0, false, spec, Availability.ACTIVE));
+                                    "",
+                                    "",
+                                    "",
+                                    0,
+                                    List.of(),
+                                    0,
+                                    0,
+                                    false,
+                                    spec,
+                                    Availability.ACTIVE));
         } catch (InterruptedException e) {
             throw Await.interrupted(e);
         }

@@ -31,6 +31,13 @@ public final class ClusterInit {
     /// @throws BeltException.Conflict if it is a worker of some cluster, or the pool cannot be had
     public String init(Machine machine, PoolRequest wanted, Function<String, String> remedy)
             throws InterruptedException {
+        return init(machine, wanted, 0, remedy);
+    }
+
+    /// @param expectedNodes the number of nodes to size the ingress network for; 0 if unknown
+    public String init(
+            Machine machine, PoolRequest wanted, int expectedNodes, Function<String, String> remedy)
+            throws InterruptedException {
         ClusterClient client = apis.of(machine);
         NodeInfo node = client.system().node();
         if (node.manager()) {
@@ -48,7 +55,11 @@ public final class ClusterInit {
         managerRules.addFirst(machine);
         String id =
                 client.membership()
-                        .init("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+                        .init(
+                                "",
+                                pool.ranges().stream().map(Cidr::toString).toList(),
+                                pool.mask(),
+                                expectedNodes);
         apis.recordNodes(Map.of(machine, id));
         return id;
     }

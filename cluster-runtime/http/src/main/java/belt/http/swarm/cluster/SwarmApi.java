@@ -128,6 +128,7 @@ public final class SwarmApi {
                                 Math.toIntExact(body.number("DataPathPort")),
                                 body.texts("DefaultAddrPool"),
                                 Math.toIntExact(body.number("SubnetSize")),
+                                Math.clamp(body.number("BeltExpectedNodes"), 0, Integer.MAX_VALUE),
                                 anew,
                                 spec,
                                 availability(body)));

@@ -83,6 +83,7 @@ public interface LocalNode {
     /// @param addressPool empty = default
     /// @param subnetSize 0 = default
     /// @param dataPathPort 0 = default
+    /// @param expectedNodes the number of nodes to size the ingress network for; 0 = unknown
     record InitRequest(
             String listenAddress,
             String advertiseAddress,
@@ -90,6 +91,7 @@ public interface LocalNode {
             int dataPathPort,
             List<String> addressPool,
             int subnetSize,
+            int expectedNodes,
             boolean forceNewCluster,
             ClusterSpec spec,
             Availability availability) {
