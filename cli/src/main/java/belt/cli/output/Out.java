@@ -149,7 +149,7 @@ public final class Out implements Reporter {
         planned = true;
         plan.add(change);
         if (!structured()) {
-            change.lines().forEach(text -> line(VisibleText.of(text)));
+            shown(change).forEach(text -> line(VisibleText.of(text)));
         }
     }
 
@@ -165,6 +165,12 @@ public final class Out implements Reporter {
     /// Prints the same for a deployment that is about to start.
     public void announceSummary(List<PlannedChange> changes) {
         summary(changes).forEach(this::say);
+    }
+
+    private List<String> shown(PlannedChange change) {
+        return style.verbose() > 0
+                ? change.lines()
+                : PlannedChange.lines(PlanRanges.combine(List.of(change)));
     }
 
     private List<String> summary(List<PlannedChange> changes) {
@@ -213,7 +219,7 @@ public final class Out implements Reporter {
 
     /// Tells a change that is about to be made.
     public void announce(PlannedChange change) {
-        change.lines().forEach(this::say);
+        shown(change).forEach(this::say);
     }
 
     /// Records the changes of a plan that is printed in another form, such as a table.

@@ -24,7 +24,7 @@ final class PlanSummary {
         var lines = new ArrayList<String>();
         var remarks = new ArrayList<String>();
         var unchanged = new TreeMap<String, Integer>();
-        for (PlannedChange each : plan) {
+        for (PlannedChange each : PlanRanges.combine(plan)) {
             if (each.changes()) {
                 lines.add(each.line());
                 fields(each.fieldLines()).forEach(field -> lines.add("  " + field));

@@ -1,6 +1,7 @@
 package belt.cli.term;
 
 import belt.core.Durations;
+import belt.core.NameRanges;
 import belt.operations.Progress;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,24 +11,30 @@ import java.util.List;
 import java.util.Map;
 
 /// One live line a node at the bottom of the terminal, at most a screenful; finished nodes scroll away above. Redrawn ten
-/// times a second at most. The lock guards the fields and the terminal.
+/// times a second at most. Many nodes are summarized by range, with a progress bar.
+/// The lock guards the fields and the terminal.
 final class LiveProgress implements Progress {
     private static final String[] SPINNER = {"⠋", "⠙", "⠹", "⠸", "⠼", "⠴", "⠦", "⠧", "⠇", "⠏"};
     private static final int NAME_WIDTH = 12;
     private static final int MAX_LINES = 15;
+    private static final int FRAMES_PER_SUMMARY = 50;
 
     private final Io io;
     private final boolean colours;
+    private final boolean verbose;
     private final int width;
     private final Map<String, Step> running = new LinkedHashMap<>();
     private final Map<String, Instant> firstSeen = new LinkedHashMap<>();
     private final List<String> above = new ArrayList<>();
+    private final NodeGroups succeeded = new NodeGroups();
+    private final NodeGroups failed = new NodeGroups();
     private final Instant begun;
     private final Ticker ticker;
     private Tally tally = Tally.NONE;
     private int frame;
 
-    LiveProgress(Io io, boolean colours) {
+    LiveProgress(Io io, boolean colours, boolean verbose) {
+        this.verbose = verbose;
         this.io = io;
         this.colours = colours;
         int columns = io.columns().getAsInt();
@@ -38,7 +45,8 @@ final class LiveProgress implements Progress {
 
     @Override
     public synchronized void expect(int count) {
-        tally = Tally.of(count);
+        flush();
+        tally = Tally.of(count, io.clock().instant());
     }
 
     @Override
@@ -62,8 +70,14 @@ final class LiveProgress implements Progress {
     }
 
     private void finish(String mark, Tint tint, String node, String what) {
+        boolean large = isLarge();
         running.remove(node);
         tally = tally.andOne();
+        if (large) {
+            (tint == Tint.GOOD ? succeeded : failed).add(node, what);
+            return;
+        }
+        flush();
         Instant now = io.clock().instant();
         String time =
                 Durations.text(new Step(what, firstSeen.getOrDefault(node, now)).lasting(now));
@@ -74,15 +88,33 @@ final class LiveProgress implements Progress {
 
     @Override
     public synchronized void note(String line) {
+        flush();
         above.add(VisibleText.of(line));
+    }
+
+    private boolean isLarge() {
+        return !verbose && (tally.isLarge() || running.size() > NameRanges.MAX_LISTED);
+    }
+
+    private void flush() {
+        succeeded
+                .drain()
+                .forEach(line ->
+                        above.add(Tint.GOOD.paint("✓", colours) + " " + VisibleText.of(line)));
+        failed.drain()
+                .forEach(line ->
+                        above.add(Tint.BAD.paint("✗", colours) + " " + VisibleText.of(line)));
     }
 
     private static String pad(String node) {
         return node + " ".repeat(Math.max(0, NAME_WIDTH - node.length()));
     }
 
-    private synchronized void redraw() {
+    synchronized void redraw() {
         frame++;
+        if (!isLarge() || frame % FRAMES_PER_SUMMARY == 0) {
+            flush();
+        }
         if (io.screen().draw(above, live())) {
             above.clear();
         }
@@ -91,6 +123,16 @@ final class LiveProgress implements Progress {
     private List<String> live() {
         Instant now = io.clock().instant();
         var lines = new ArrayList<String>();
+        if (isLarge()) {
+            for (String line : NodeGroups.describe(running)) {
+                lines.add(
+                        SPINNER[frame % SPINNER.length]
+                                + " "
+                                + cut(VisibleText.of(line), width - 3));
+            }
+            tally.bar(now).ifPresent(bar -> lines.add(cut(bar, width - 1)));
+            return lines;
+        }
         for (Map.Entry<String, Step> each : running.entrySet()) {
             if (lines.size() == MAX_LINES) {
                 lines.add("  and " + (running.size() - MAX_LINES) + " more");
@@ -118,6 +160,8 @@ final class LiveProgress implements Progress {
     public synchronized void close() {
         ticker.close();
         running.clear();
+        flush();
+        tally = Tally.NONE;
         if (!io.screen().draw(above, List.of())) {
             above.forEach(io.err()::println);
         }

@@ -1,14 +1,17 @@
 package belt.cli.term;
 
 import belt.core.Durations;
+import belt.core.NameRanges;
 import belt.operations.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// A line per change with the time in UTC, for pipes and CI. Steps in progress are repeated every ten seconds, so that
-/// the output never stalls. The lock guards the fields and the order of the lines.
+/// the output never stalls. Many nodes are summarized at intervals instead.
+/// The lock guards the fields and the order of the lines.
 final class PlainProgress implements Progress {
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
@@ -18,18 +21,22 @@ final class PlainProgress implements Progress {
     private final Ticker ticker;
     private Tally tally = Tally.NONE;
     private Instant lastLine;
+    private final NodeGroups results = new NodeGroups();
+    private Instant lastSummary;
 
     /// @param steps whether each step gets a line too
     PlainProgress(Io io, boolean steps) {
         this.io = io;
         this.steps = steps;
         this.lastLine = io.clock().instant();
+        this.lastSummary = lastLine;
         this.ticker = new Ticker(Duration.ofSeconds(1), this::remind);
     }
 
     @Override
     public synchronized void expect(int count) {
-        tally = Tally.of(count);
+        flush();
+        tally = Tally.of(count, io.clock().instant());
     }
 
     @Override
@@ -37,7 +44,10 @@ final class PlainProgress implements Progress {
         Step step = running.get(node);
         if (step == null || !step.what().equals(what)) {
             running.put(node, new Step(what, io.clock().instant()));
-            line(node + " " + what);
+            if (!isLarge()) {
+                flush();
+                line(node + " " + what);
+            }
         }
     }
 
@@ -57,16 +67,38 @@ final class PlainProgress implements Progress {
 
     @Override
     public synchronized void done(String node, String what) {
-        running.remove(node);
-        tally = tally.andOne();
-        line(node + " " + what + count());
+        finish(node, what);
     }
 
     @Override
     public synchronized void failed(String node, String why) {
+        finish(node, "failed: " + why);
+    }
+
+    private void finish(String node, String message) {
+        boolean large = isLarge();
         running.remove(node);
         tally = tally.andOne();
-        line(node + " failed: " + why + count());
+        if (!large) {
+            line(node + " " + message + count());
+            return;
+        }
+        results.add(node, message);
+        if (!isLarge()) {
+            flush();
+        }
+    }
+
+    private boolean isLarge() {
+        return !steps && (tally.isLarge() || running.size() > NameRanges.MAX_LISTED);
+    }
+
+    private void flush() {
+        List<String> lines = results.drain();
+        lines.forEach(this::line);
+        if (!lines.isEmpty()) {
+            tally.bar(io.clock().instant()).ifPresent(this::line);
+        }
     }
 
     private String count() {
@@ -75,6 +107,7 @@ final class PlainProgress implements Progress {
 
     @Override
     public synchronized void note(String line) {
+        flush();
         line(line);
     }
 
@@ -93,8 +126,16 @@ final class PlainProgress implements Progress {
         return value < 10 ? "0" + value : Long.toString(value);
     }
 
-    private synchronized void remind() {
+    synchronized void remind() {
         Instant now = io.clock().instant();
+        if (isLarge()) {
+            if (Duration.between(lastSummary, now).abs().compareTo(AGAIN) >= 0) {
+                lastSummary = now;
+                NodeGroups.describe(running).forEach(this::line);
+                flush();
+            }
+            return;
+        }
         if (running.isEmpty() || Duration.between(lastLine, now).compareTo(AGAIN) < 0) {
             return;
         }
@@ -113,7 +154,8 @@ final class PlainProgress implements Progress {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         ticker.close();
+        flush();
     }
 }

@@ -15,7 +15,7 @@ public final class ProgressDisplay {
             Io io, String kind, int verbosity, boolean colours, String operation) {
         String chosen = kind.equals("auto") ? automatic(io, verbosity < 0) : kind;
         return switch (chosen) {
-            case "tty" -> new LiveProgress(io, colours);
+            case "tty" -> new LiveProgress(io, colours, verbosity > 0);
             case "plain" -> new PlainProgress(io, verbosity > 0);
             case "json" -> new JsonProgress(io, operation);
             default -> Progress.NONE;

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +16,8 @@ class ProgressTest {
     private static final Instant NOW = Instant.parse("2026-05-04T10:00:04Z");
 
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    private volatile Instant now = NOW;
 
     private Io io(boolean terminal, Map<String, String> env) {
         return new Io(
@@ -27,7 +28,7 @@ class ProgressTest {
                 env,
                 Path.of("/"),
                 Path.of("/"),
-                InstantSource.fixed(NOW),
+                () -> now,
                 () -> 60);
     }
 
@@ -122,5 +123,57 @@ class ProgressTest {
         assertThat(shown())
                 .contains("node1 setting up", "write file 1")
                 .doesNotContain("write file 0");
+    }
+
+    private void joinAQuarter(Progress progress) {
+        progress.expect(3000);
+        for (int i = 1; i <= 3000; i++) {
+            progress.state("w" + i, "joining");
+        }
+        for (int i = 1; i <= 748; i++) {
+            progress.done("w" + i, "joined");
+        }
+        progress.failed("w749", "no route to host");
+        progress.failed("w750", "no route to host");
+        now = NOW.plusSeconds(120);
+    }
+
+    @Test
+    void summarizesALargeStageInAPipe() {
+        try (var progress = new PlainProgress(io(false, Map.of()), false)) {
+            joinAQuarter(progress);
+            progress.remind();
+            progress.failed("w751", "interrupted");
+        }
+        assertThat(shown().lines())
+                .containsExactly(
+                        "10:02:04 joining (2250): w[751:3000]",
+                        "10:02:04 w[1:748] joined",
+                        "10:02:04 w[749:750] failed: no route to host",
+                        "10:02:04 [#####---------------] 750 of 3000, about 6m left",
+                        "10:02:04 w751 failed: interrupted",
+                        "10:02:04 [#####---------------] 751 of 3000, about 6m left");
+    }
+
+    @Test
+    void drawsABarForALargeStageOnATerminal() {
+        try (var progress = new LiveProgress(io(true, Map.of()), false, false)) {
+            joinAQuarter(progress);
+            progress.redraw();
+        }
+        assertThat(shown())
+                .contains(
+                        "joining (2250): w[751:3000]",
+                        "750 of 3000, about 6m left",
+                        "✓ w[1:748] joined",
+                        "✗ w[749:750] no route to host");
+    }
+
+    @Test
+    void keepsALinePerNodeWithVerbose() {
+        try (var progress = new PlainProgress(io(false, Map.of()), true)) {
+            joinAQuarter(progress);
+        }
+        assertThat(shown()).contains("w748 joined (748 of 3000)", "w3000 joining");
     }
 }

@@ -11,7 +11,17 @@ public final class NameRanges {
     /// The most digits that a {@link NodePattern} reads as a number.
     private static final int MAX_DIGITS = 18;
 
+    /// Output lists up to this many names individually.
+    public static final int MAX_LISTED = 20;
+
     private NameRanges() {}
+
+    /// The names separated by commas, or their pattern and count if there are many.
+    public static String summarize(Collection<String> names) {
+        return names.size() > MAX_LISTED
+                ? of(names) + " (" + names.size() + ")"
+                : String.join(", ", names);
+    }
 
     /// The pattern that stands for exactly these names, in natural order. Only the last number of a name becomes a range.
     public static String of(Collection<String> names) {

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.client.ResourceClient;
+import belt.core.NameRanges;
 import belt.core.Secret;
 import belt.core.Words;
 import belt.model.Availability;
@@ -191,7 +192,11 @@ public sealed interface UpStep extends Step<UpTarget> {
     record LoadImage(String image, List<String> names) implements Provisioning {
         @Override
         public PlannedChange planned() {
-            return PlannedChange.create("image", image, Phrase.of("image.load", "on {0}", names));
+            // Saved plans compare the names, not the wording.
+            return PlannedChange.create(
+                    "image",
+                    image,
+                    Phrase.of("image.load", "on " + NameRanges.summarize(names), names));
         }
 
         @Override

@@ -262,10 +262,11 @@ final class Create implements Command {
                                 .binding(batch.spec().image()));
             }
         }
-        lines.values().forEach(call.out()::plan);
+        var changes = new ArrayList<>(lines.values());
         plan.existing().stream()
                 .sorted()
-                .forEach(name -> call.out().plan(PlannedChange.keep("machine", name, "is there")));
+                .forEach(name -> changes.add(PlannedChange.keep("machine", name, "is there")));
+        call.out().planSummary(changes);
         plan.notes().forEach(call.out()::say);
         call.out().term(Cost.of(plan).planned());
     }

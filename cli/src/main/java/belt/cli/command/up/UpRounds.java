@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.stack.DeployRun;
+import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.stack.StackPlan;
@@ -273,7 +274,7 @@ final class UpRounds {
                             "Apply to "
                                     + cluster
                                     + " and remove "
-                                    + String.join(", ", lost)
+                                    + NameRanges.summarize(lost)
                                     + ", including all data?",
                             Risk.DATA_LOSS);
         }

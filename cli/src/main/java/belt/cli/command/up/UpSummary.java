@@ -1,12 +1,16 @@
 package belt.cli.command.up;
 
 import belt.cli.command.Call;
+import belt.cli.command.Globals;
 import belt.cli.command.node.NodeTable;
 import belt.cli.command.service.RouteReport;
 import belt.cli.command.service.TaskTable;
+import belt.cli.term.VisibleText;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.core.NameRanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeIndex;
 import belt.operations.up.ComposePart;
@@ -16,9 +20,11 @@ import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// What `up` prints at its end: the nodes, the tasks, an address that answers, and what to try next.
 final class UpSummary {
@@ -56,7 +62,11 @@ final class UpSummary {
             return;
         }
         var nodes = new NodeIndex(manager);
-        call.out().list(NodeTable.view(""), nodes.all());
+        if (nodes.all().size() > NameRanges.MAX_LISTED && !call.has(Globals.QUIET)) {
+            showRanges(call, nodes.all());
+        } else {
+            call.out().list(NodeTable.view(""), nodes.all());
+        }
         List<ServiceSummary> services = manager.services().requireAll(compose.published().keySet());
         TaskSamples tasks =
                 manager.tasks().samples(services, Map.of("desired-state", List.of("running")));
@@ -80,6 +90,22 @@ final class UpSummary {
         PortReport.show(call, ports.ask(compose.published(), machines));
         RouteReport.show(call, apis, compose.allServices());
         call.out().next("belt service ls");
+    }
+
+    private static void showRanges(Call call, Collection<NodeSummary> nodes) {
+        var byState = new TreeMap<String, List<String>>();
+        for (NodeSummary node : nodes) {
+            byState.computeIfAbsent(
+                            String.join(
+                                    ", ",
+                                    node.roleText(),
+                                    node.stateText(),
+                                    node.availabilityText()),
+                            _ -> new ArrayList<>())
+                    .add(node.hostname());
+        }
+        byState.forEach((state, names) ->
+                call.out().line(VisibleText.of(NameRanges.summarize(names) + ": " + state)));
     }
 
     /// The file's machines, the active one first.

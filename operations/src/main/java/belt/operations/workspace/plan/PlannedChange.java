@@ -95,6 +95,10 @@ public record PlannedChange(
         return new PlannedChange(action, kind, name, detail, differences, inputs, kindWidth);
     }
 
+    public PlannedChange named(String other) {
+        return new PlannedChange(action, kind, other, detail, fields, inputs, kindWidth);
+    }
+
     /// Adds inputs that the lines do not show.
     ///
     /// @param values their string form must be the same in every process
