@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.operations.machines.machine.MachineCreator;
+import belt.operations.machines.machine.QuotaCheck;
 import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.workspace.invocation.Environment;
@@ -10,17 +11,20 @@ import belt.provider.CreatePlan;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/// Prices the new machines of a plan. Their providers also validate each order; nothing is created.
+/// Prices the new machines of a plan. Their providers also validate each order and report their quotas; nothing is created.
 public record CostEstimate(MachineCreator creator, Environment environment, Reporter out) {
     /// @param again the command that applies the file
     public Quote of(List<UpStep> steps, String again) throws InterruptedException {
         Quote sum = Quote.NONE;
+        var quotas = new QuotaCheck();
         var notes = new LinkedHashSet<String>();
         for (UpStep step : steps) {
             if (step instanceof UpStep.MakeMachines(var group, var names)) {
                 CreatePlan plan;
                 try {
-                    plan = creator.plan(group.provider(), MachineChanges.request(group, names));
+                    plan =
+                            creator.plan(
+                                    group.provider(), MachineChanges.request(group, names), quotas);
                 } catch (BeltException e) {
                     throw new OrderAdvice(group, again).explain(e, names);
                 }
@@ -29,6 +33,7 @@ public record CostEstimate(MachineCreator creator, Environment environment, Repo
                 notes.addAll(plan.notes());
             }
         }
+        quotas.require(out, again);
         notes.forEach(out::say);
         return sum;
     }

@@ -1,9 +1,12 @@
 package belt.provider;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// The calls that carry out a request. Planning costs nothing and reserves nothing.
 ///
@@ -60,5 +63,21 @@ public record CreatePlan(
     /// The number of machines that it creates.
     public int count() {
         return batches.stream().mapToInt(batch -> batch.names().size()).sum();
+    }
+
+    /// The names of the machines that it creates.
+    public List<String> names() {
+        return batches.stream().flatMap(batch -> batch.names().stream()).toList();
+    }
+
+    /// The plan for each of its regions.
+    public Map<String, CreatePlan> byRegion() {
+        return batches.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                batch -> batch.spec().region(),
+                                LinkedHashMap::new,
+                                Collectors.collectingAndThen(
+                                        Collectors.toList(), some -> of(some, together))));
     }
 }

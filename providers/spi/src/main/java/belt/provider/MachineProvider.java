@@ -54,6 +54,11 @@ public interface MachineProvider extends AutoCloseable {
     /// @throws BeltException.InvalidInput for a size, region, image, name or option that does not exist
     CreatePlan plan(CreateRequest request) throws InterruptedException;
 
+    /// The limits that a plan of this provider counts against, without changing anything. The default is the account's limit of machines.
+    default List<Quota> quotas(CreatePlan plan) throws InterruptedException {
+        return Quota.ofMachines(check(), plan);
+    }
+
     /// The sites that the machines of a request would be in, without changing anything: at a cloud one for each
     /// region, in their order. Empty if they are not known beforehand.
     default List<Site> sites(CreateRequest request) throws InterruptedException {

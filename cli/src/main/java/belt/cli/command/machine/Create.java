@@ -29,6 +29,7 @@ import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOrder;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.machine.OnFailure;
+import belt.operations.machines.machine.QuotaCheck;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.JoinProblem;
@@ -37,7 +38,6 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.provider.Account;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -45,7 +45,6 @@ import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import belt.provider.MachineSpec;
-import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
 import belt.provision.EngineOptions;
@@ -147,6 +146,7 @@ final class Create implements Command {
             PlanInputs.add(clusterContext.providers().options(type.name()));
             NodeBundles.of(call.io().environment()).requireFit(plan);
             print(call, type, plan);
+            requireRoom(call, provider, plan);
             sayOtherSizes(call, provider, machineOrder, plan);
         }
     }
@@ -305,10 +305,9 @@ final class Create implements Command {
                                 clusterContext
                                         .providers()
                                         .open(type.name(), machineOrder.options(), progress)) {
-                            Account account = provider.check();
                             creations.amend(machineOrder, provider, earlier);
                             CreatePlan plan = creations.plan(machineOrder, provider);
-                            requireRoom(account, plan, type);
+                            requireRoom(call, provider, plan);
                             NodeBundles.of(call.io().environment()).requireFit(plan);
                             plan.notes().forEach(call.out()::say);
                             sayOtherSizes(call, provider, machineOrder, plan);
@@ -388,23 +387,10 @@ final class Create implements Command {
                 machineOrder.finish());
     }
 
-    private static void requireRoom(Account account, CreatePlan plan, ProviderType type) {
-        int after = account.machines() + plan.count();
-        if (plan.count() > 0
-                && account.machineLimit() > 0
-                && account.machines() >= 0
-                && after > account.machineLimit()) {
-            throw new BeltException.Refused(
-                    ProviderProblem.QUOTA,
-                    "the "
-                            + type.name()
-                            + " account is limited to "
-                            + account.machineLimit()
-                            + " machines and already has "
-                            + account.machines()
-                            + "; cannot create "
-                            + plan.count()
-                            + " more");
-        }
+    private static void requireRoom(Call call, MachineProvider provider, CreatePlan plan)
+            throws InterruptedException {
+        var quotas = new QuotaCheck();
+        quotas.add(provider, plan);
+        quotas.require(call.out(), call.again());
     }
 }

@@ -157,6 +157,16 @@ public final class MachineCreator {
         }
     }
 
+    /// The same, and adds the plan to a check of quotas.
+    public CreatePlan plan(String provider, MachineRequest spec, QuotaCheck quotas)
+            throws InterruptedException {
+        try (MachineProvider open = providers.open(provider, spec.options(), progress)) {
+            CreatePlan plan = creations.plan(request(provider, spec), open);
+            quotas.add(open, plan);
+            return plan;
+        }
+    }
+
     /// What a provider is asked for.
     public CreateRequest request(String provider, MachineRequest spec) {
         String key = keys.sshPublicKey();

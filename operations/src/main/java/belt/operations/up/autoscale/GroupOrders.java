@@ -90,7 +90,15 @@ public record GroupOrders(
 
     private static List<String> withinQuota(List<String> wanted, MachineProvider provider)
             throws InterruptedException {
-        Account account = provider.check();
+        Account account;
+        try {
+            account = provider.check();
+        } catch (BeltException.MissingCredentials e) {
+            if (e.code() == ProviderProblem.CREDENTIALS) {
+                throw e;
+            }
+            return wanted; // the token may not read the limit
+        }
         if (account.machineLimit() <= 0 || account.machines() < 0) {
             return wanted;
         }

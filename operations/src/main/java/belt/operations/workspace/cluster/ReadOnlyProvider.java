@@ -16,6 +16,7 @@ import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import belt.provider.ProviderType;
+import belt.provider.Quota;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
 import belt.provider.Site;
@@ -76,6 +77,11 @@ record ReadOnlyProvider(MachineProvider provider, ClusterState cluster) implemen
     public Optional<SizeOffer> findResizeOffer(Machine machine, String size)
             throws InterruptedException {
         return provider.findResizeOffer(machine, size);
+    }
+
+    @Override
+    public List<Quota> quotas(CreatePlan plan) throws InterruptedException {
+        return provider.quotas(plan);
     }
 
     @Override

@@ -17,6 +17,7 @@ import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
+import belt.provider.Quota;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
 import belt.provider.Site;
@@ -156,6 +157,11 @@ final class AwsProvider implements MachineProvider {
     @Override
     public MachineSize size(String text) throws InterruptedException {
         return types.require(home(), text).size();
+    }
+
+    @Override
+    public List<Quota> quotas(CreatePlan plan) throws InterruptedException {
+        return new Quotas(settings, regions, types, instances).of(plan);
     }
 
     @Override

@@ -51,6 +51,10 @@ final class Ec2Regions implements AutoCloseable {
                 name, _ -> new Ec2Region(name, client(name), requestThrottle));
     }
 
+    ServiceQuotas serviceQuotas() {
+        return new ServiceQuotas(http, settings, credentials);
+    }
+
     private Ec2Client client(String region) {
         // The region becomes part of the host name, and may come from another operator.
         if (!region.matches("[\\w-]+")) {

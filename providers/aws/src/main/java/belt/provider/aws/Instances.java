@@ -63,6 +63,27 @@ final class Instances {
         return found;
     }
 
+    /// The number of instances of each type that count against the account's Spot or On-Demand quotas, not only belt's.
+    Map<String, Long> countRunning(Ec2Region region, boolean spot) throws InterruptedException {
+        var counts = new HashMap<String, Long>();
+        describe(
+                region,
+                List.of(Images.filter("instance-state-name", "pending", "running")),
+                page -> {
+                    for (Instance each : page) {
+                        String lifecycle = each.instanceLifecycleAsString();
+                        boolean dedicatedHost =
+                                each.placement() != null
+                                        && "host".equals(each.placement().tenancyAsString());
+                        if (!dedicatedHost
+                                && (spot ? "spot".equals(lifecycle) : lifecycle == null)) {
+                            counts.merge(each.instanceTypeAsString(), 1L, Long::sum);
+                        }
+                    }
+                });
+        return counts;
+    }
+
     /// The instances of a batch, including recently terminated ones.
     List<Instance> ofBatch(Ec2Region region, String batch) throws InterruptedException {
         var found = new ArrayList<Instance>();

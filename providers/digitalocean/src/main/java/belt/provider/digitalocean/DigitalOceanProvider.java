@@ -17,6 +17,7 @@ import belt.provider.MachineActions;
 import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
+import belt.provider.Quota;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
 import belt.provider.Site;
@@ -47,6 +48,7 @@ final class DigitalOceanProvider extends CloudProvider {
     private final Droplets droplets;
     private final Keys keys;
     private final Planner planner;
+    private final Vpcs vpcs;
     private final Power power;
     private final Firewall firewall;
     private final GpuMark gpus;
@@ -60,7 +62,7 @@ final class DigitalOceanProvider extends CloudProvider {
         var api = new Api(http, settings, token, context.around());
         this.vendor = new Vendor(http, token, api);
         this.catalogue = new Catalogue(api, vendor);
-        var vpcs = new Vpcs(api);
+        this.vpcs = new Vpcs(api);
         this.droplets = new Droplets(context, settings, api, vpcs, catalogue);
         this.keys = new Keys(api, vendor, settings, context.cluster());
         this.planner = new Planner(context, settings, vpcs, catalogue, keys);
@@ -125,6 +127,11 @@ final class DigitalOceanProvider extends CloudProvider {
     @Override
     public MachineSize size(String text) throws InterruptedException {
         return catalogue.requireSize(text, List.of(settings.region())).size();
+    }
+
+    @Override
+    public List<Quota> quotas(CreatePlan plan) throws InterruptedException {
+        return new Quotas(settings, vpcs, droplets).of(check(), plan);
     }
 
     @Override

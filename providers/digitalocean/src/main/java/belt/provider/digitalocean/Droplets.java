@@ -218,10 +218,19 @@ final class Droplets {
                                     + "; "
                                     + catalogue.alternatives(spec.size(), spec.region()));
         }
-        int limit =
-                Api.object(api.get("/v2/account"), "account", "the account")
-                        .get("droplet_limit")
-                        .getAsInt();
+        JsonObject answer;
+        try {
+            answer = api.get("/v2/account");
+        } catch (BeltException.MissingCredentials _) {
+            return Failures.isOverLimit(e)
+                    ? new BeltException.Refused(
+                            ProviderProblem.QUOTA,
+                            "the account has reached its limit of droplets: cannot create "
+                                    + names(batch),
+                            e)
+                    : e;
+        }
+        int limit = Api.object(answer, "account", "the account").get("droplet_limit").getAsInt();
         int there = count();
         if (there + batch.names().size() <= limit) {
             return e;
@@ -242,6 +251,14 @@ final class Droplets {
     /// The number of droplets in the account, not only belt's.
     int count() throws InterruptedException {
         return Api.total(api.get(PATH + "?per_page=1&page=1"));
+    }
+
+    /// The number of droplets in a site, not only belt's.
+    long countIn(String site) throws InterruptedException {
+        List<Vpcs.Vpc> known = vpcs.visible();
+        return api.all(PATH, "droplets", each -> network(each, known).site()).stream()
+                .filter(site::equals)
+                .count();
     }
 
     private JsonObject body(Batch batch) {

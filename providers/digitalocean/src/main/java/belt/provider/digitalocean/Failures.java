@@ -79,6 +79,10 @@ final class Failures {
         return says(e, "invalid key identifiers");
     }
 
+    static boolean isOverLimit(BeltException e) {
+        return says(e, "droplet limit");
+    }
+
     static boolean isSoldOut(BeltException e) {
         return says(e, "size is not available");
     }

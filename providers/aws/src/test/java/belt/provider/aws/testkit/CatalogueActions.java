@@ -241,7 +241,9 @@ final class CatalogueActions {
                                         .text("state", "available")
                                         .text("cidrBlock", each.cidr())
                                         .text("availabilityZone", each.zone())
-                                        .text("availableIpAddressCount", 4091)
+                                        .text(
+                                                "availableIpAddressCount",
+                                                call.region().freeAddresses(each))
                                         .text("defaultForAz", true)
                                         .text("mapPublicIpOnLaunch", each.publicIp()));
     }

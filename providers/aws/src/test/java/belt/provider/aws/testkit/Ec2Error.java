@@ -35,6 +35,7 @@ public enum Ec2Error {
     INVALID_KEY_FORMAT("InvalidKey.Format", 400),
     REQUEST_LIMIT_EXCEEDED("RequestLimitExceeded", 503),
     INSTANCE_LIMIT_EXCEEDED("InstanceLimitExceeded", 400),
+    MAX_SPOT_INSTANCES("MaxSpotInstanceCountExceeded", 400),
     VCPU_LIMIT_EXCEEDED("VcpuLimitExceeded", 400),
     INSUFFICIENT_INSTANCE_CAPACITY("InsufficientInstanceCapacity", 500),
     INSUFFICIENT_FREE_ADDRESSES("InsufficientFreeAddressesInSubnet", 400),

@@ -195,6 +195,20 @@ public final class FakeEc2 implements VendorAccount, AutoCloseable {
         }
     }
 
+    /// Gives every subnet of a region another size.
+    public void resizeSubnets(String region, int prefix) {
+        FakeRegion where = region(region);
+        synchronized (where) {
+            where.network.subnets.replaceAll((id, old) ->
+                    new FakeNetwork.Subnet(
+                            id,
+                            old.vpc(),
+                            old.zone(),
+                            old.cidr().replaceFirst("/.*", "/" + prefix),
+                            old.publicIp()));
+        }
+    }
+
     /// Makes an instance type unavailable in a zone.
     public void withhold(String region, String type, String zone) {
         FakeRegion where = region(region);
@@ -223,6 +237,11 @@ public final class FakeEc2 implements VendorAccount, AutoCloseable {
         try (exchange) {
             String body =
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            if (exchange.getRequestHeaders().containsKey("X-Amz-Target")) {
+                counts.computeIfAbsent("GetServiceQuota", _ -> new AtomicLong()).incrementAndGet();
+                QuotaActions.serve(exchange, body, KEYS, faults());
+                return;
+            }
             Ec2Query query = Ec2Query.parse(body);
             String action = query.find("Action").orElse("");
             counts.computeIfAbsent(action, _ -> new AtomicLong()).incrementAndGet();
@@ -240,7 +259,8 @@ public final class FakeEc2 implements VendorAccount, AutoCloseable {
 
     private String answer(HttpExchange exchange, Ec2Query query, String action, String requestId) {
         Signature signature =
-                Signature.require(exchange.getRequestHeaders(), KEYS, faults().sessionExpired());
+                Signature.require(
+                        exchange.getRequestHeaders(), "ec2", KEYS, faults().sessionExpired());
         check(query, action);
         FakeRegion region = region(signature.region());
         var xml = new Xml();

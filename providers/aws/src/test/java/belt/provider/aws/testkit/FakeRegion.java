@@ -75,6 +75,17 @@ final class FakeRegion {
                         "2026-06-01T08:00:00.000Z"));
     }
 
+    /// EC2 reserves five addresses of a subnet. A stopped instance keeps its address.
+    long freeAddresses(FakeNetwork.Subnet subnet) {
+        int prefix = Integer.parseInt(subnet.cidr().replaceFirst(".*/", ""));
+        return (1L << (32 - prefix))
+                - 5
+                - instances.values().stream()
+                        .filter(each ->
+                                each.live() && each.launch.subnet().id().equals(subnet.id()))
+                        .count();
+    }
+
     boolean offers(String type, String zone) {
         return !withheld.contains(type + " " + zone);
     }

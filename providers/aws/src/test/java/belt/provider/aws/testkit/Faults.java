@@ -45,7 +45,7 @@ public final class Faults {
         lost.merge(action, times, Integer::sum);
     }
 
-    /// How many virtual processors the account may have running in each region.
+    /// How many virtual processors the account may have running in each region. Spot and On-Demand count separately.
     public void quota(int vcpus) {
         this.vcpus = vcpus;
     }
@@ -57,7 +57,7 @@ public final class Faults {
 
     /// Denies the account an action.
     public synchronized void forbid(String action) {
-        allowed.remove("ec2:" + action);
+        allowed.remove(action.contains(":") ? action : "ec2:" + action);
     }
 
     /// Allows an action beyond the manual's policy, such as `iam:PassRole`.

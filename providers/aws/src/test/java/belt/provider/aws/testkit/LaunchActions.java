@@ -44,6 +44,10 @@ final class LaunchActions {
         int count = count(query);
         call.endIfDry(); // a dry run checks permissions and parameters, not quotas
         checkQuota(call, count);
+        if (count > region.freeAddresses(subnet)) {
+            throw Ec2Error.INSUFFICIENT_FREE_ADDRESSES.because(
+                    "Subnet " + subnet.id() + " has too few free addresses");
+        }
         if (call.faults().limited()) {
             call.account().limits().takeResources(region.name, "RunInstances", count, call.now());
         }
@@ -113,12 +117,17 @@ final class LaunchActions {
 
     private static void checkQuota(Call call, int count) {
         String type = call.query().find("InstanceType").orElse("m1.small");
+        boolean spot = call.query().find("InstanceMarketOptions.MarketType").isPresent();
         long running =
                 call.region().instances.values().stream()
                         .filter(each -> each.live() && each.state != FakeInstance.State.STOPPED)
+                        .filter(each -> each.launch.spot() == spot)
                         .mapToLong(each -> vcpus(each.type))
                         .sum();
         if (running + (long) count * vcpus(type) > call.faults().vcpus()) {
+            if (spot) {
+                throw Ec2Error.MAX_SPOT_INSTANCES.because("Max spot instance count exceeded");
+            }
             throw Ec2Error.VCPU_LIMIT_EXCEEDED.because(
                     "You have requested more vCPU capacity than your current vCPU limit of "
                             + call.faults().vcpus()

@@ -13,20 +13,23 @@ import java.util.regex.Pattern;
 record Signature(String accessKey, String region) {
     private static final Pattern FORM =
             Pattern.compile(
-                    "AWS4-HMAC-SHA256 Credential=([^/]+)/\\d{8}/([a-z0-9-]+)/ec2/aws4_request,"
+                    "AWS4-HMAC-SHA256 Credential=([^/]+)/\\d{8}/([a-z0-9-]+)/[a-z0-9]+/aws4_request,"
                             + " ?SignedHeaders=([^,]+), ?Signature=[0-9a-f]{64}");
 
     /// Parses the signature, and rejects what EC2 would reject.
     ///
     /// @param keys access key → session token, empty for a key without one
-    static Signature require(Headers headers, Map<String, String> keys, boolean sessionExpired) {
+    static Signature require(
+            Headers headers, String service, Map<String, String> keys, boolean sessionExpired) {
         String header =
                 Optional.ofNullable(headers.getFirst("Authorization"))
                         .orElseThrow(() ->
                                 Ec2Error.MISSING_AUTHENTICATION_TOKEN.because(
                                         "Request is missing Authentication Token"));
         Matcher match = FORM.matcher(header);
-        if (!match.matches() || headers.getFirst("X-Amz-Date") == null) {
+        if (!match.matches()
+                || !header.contains("/" + service + "/aws4_request")
+                || headers.getFirst("X-Amz-Date") == null) {
             throw refused();
         }
         for (String must : new String[] {"host", "x-amz-date"}) {

@@ -126,7 +126,7 @@ final class AccountCalls {
                 Catalogue.shape(catalogue.image(call.id()).orElseThrow(ApiFailure::notFound)));
     }
 
-    static Map<String, Object> networks(Call call) {
+    static Map<String, Object> networks(Call call, FakeAccount account) {
         return call.page(
                 "vpcs",
                 Catalogue.regions(),
@@ -143,7 +143,7 @@ final class AccountCalls {
                                 "region",
                                 region,
                                 "ip_range",
-                                Guests.vpc(region),
+                                Guests.vpc(region).replace("/20", "/" + account.vpcPrefix),
                                 "default",
                                 true,
                                 "created_at",

@@ -45,6 +45,13 @@ final class DropletCalls {
             throw ApiFailure.unprocessable(
                     "creating this/these droplet(s) will exceed your droplet limit");
         }
+        long members =
+                account.existing().stream()
+                        .filter(each -> each.region.equals(spec.region()))
+                        .count();
+        if (members + names.size() > (1L << (32 - account.vpcPrefix)) - 3) {
+            throw ApiFailure.unprocessable("the VPC has too few free addresses");
+        }
         List<String> tags = FakeAccount.normal(call.texts("tags"), account);
         var made = new ArrayList<Map<String, Object>>();
         var actions = new ArrayList<Map<String, Object>>();

@@ -43,6 +43,7 @@ final class FakeAccount {
 
     boolean soldOut;
     int dropletLimit = 10_000;
+    int vpcPrefix = 20;
 
     /// Public addresses that real machines can have.
     @Nullable Supplier<String> routed;

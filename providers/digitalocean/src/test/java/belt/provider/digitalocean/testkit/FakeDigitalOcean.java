@@ -163,6 +163,11 @@ public final class FakeDigitalOcean implements VendorAccount, AutoCloseable {
         account.dropletLimit = limit;
     }
 
+    /// Sets the size of every default VPC.
+    public synchronized void vpcPrefix(int prefix) {
+        account.vpcPrefix = prefix;
+    }
+
     /// Whether no droplet can be made for lack of capacity.
     public synchronized void soldOut(boolean out) {
         account.soldOut = out;
@@ -290,6 +295,12 @@ public final class FakeDigitalOcean implements VendorAccount, AutoCloseable {
             return error(
                     new ApiFailure(500, "server_error", "Unexpected server-side error"), headers);
         }
+        if (fault == Faults.Fault.FORBIDDEN) {
+            return error(
+                    new ApiFailure(
+                            403, "forbidden", "You are not authorized to perform this operation"),
+                    headers);
+        }
         if (fault == Faults.Fault.CUT) {
             return html(503);
         }
@@ -375,7 +386,7 @@ public final class FakeDigitalOcean implements VendorAccount, AutoCloseable {
             case "GET /v2/regions" -> call.page("regions", Catalogue.regions(), Catalogue::region);
             case "GET /v2/images" -> AccountCalls.images(call, account.catalogue);
             case "GET /v2/images/{image_id}" -> AccountCalls.image(call, account.catalogue);
-            case "GET /v2/vpcs" -> AccountCalls.networks(call);
+            case "GET /v2/vpcs" -> AccountCalls.networks(call, account);
             case "GET /v2/tags" -> AccountCalls.tags(call, account);
             case "POST /v2/tags" -> AccountCalls.addTag(call, account);
             case "GET /v2/tags/{tag_id}" -> AccountCalls.tag(call, account);

@@ -17,6 +17,8 @@ public final class Faults {
         BAD_GATEWAY_AFTER,
         /// Does nothing, and a proxy answers 503 with HTML.
         UNAVAILABLE,
+        /// Does nothing, 403: the token lacks the scope.
+        FORBIDDEN,
         /// Does nothing, 500 in JSON.
         SERVER_ERROR,
         /// Does nothing, 429 without Retry-After.
