@@ -45,7 +45,11 @@ final class UnbootedCloud implements AutoCloseable {
         catalogs.addFirst(new UpWithoutNodes(() -> afterConfirmation.run()));
         run.tree = new Tree(catalogs);
         var count = new AtomicInteger();
-        Supplier<String> addresses = () -> "127.96.0." + count.incrementAndGet();
+        Supplier<String> addresses =
+                () -> {
+                    int number = count.incrementAndGet();
+                    return "127.96." + number / 256 + "." + number % 256;
+                };
         switch (provider) {
             case "hetzner" -> {
                 var fake = new FakeHetzner(clock, Optional.empty());

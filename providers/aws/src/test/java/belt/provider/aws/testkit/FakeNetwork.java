@@ -95,8 +95,9 @@ final class FakeNetwork {
     String privateAddress(Subnet subnet) {
         addresses++;
         if (routed != null) { // the first four of a subnet are EC2's
-            String first = subnet.cidr().split("/")[0];
-            return first.substring(0, first.lastIndexOf('.') + 1) + (3 + addresses);
+            int offset = 3 + addresses;
+            int third = Integer.parseInt(subnet.cidr().split("\\.", -1)[2]);
+            return "172.31." + (third + offset / 256) + "." + offset % 256;
         }
         return "172.31." + (addresses >> 8) + "." + (addresses & 255);
     }
