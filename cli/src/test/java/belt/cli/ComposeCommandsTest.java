@@ -175,6 +175,20 @@ class ComposeCommandsTest {
         assertThat(containers()).isEqualTo(original);
     }
 
+    @Test
+    void aMissingDependencyIsAnError() throws IOException {
+        write("web: {image: hello, depends_on: [db]}");
+        compose(2, "up -d");
+
+        write(
+                """
+                web: {image: hello, depends_on: {db: {condition: service_healthy}, cache: {condition: service_started, required: false}}}
+                db: {image: hello, healthcheck: {test: 'true'}}
+                """);
+        compose(0, "up -d --no-deps web");
+        compose(5, "start");
+    }
+
     private String containers() {
         return compose(0, "ps -a --format {{.ID}}");
     }

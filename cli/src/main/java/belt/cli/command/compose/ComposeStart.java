@@ -71,6 +71,12 @@ final class ComposeStart implements Command {
                     }
                     deployed.lifecycle()
                             .start(services, selected.graph(), selected.report(call, "started"));
+                    // Compose also checks the conditions of services that have nothing to start.
+                    for (String name : selected.names()) {
+                        if (services.stream().noneMatch(each -> each.name().equals(name))) {
+                            deployed.lifecycle().awaitDependencies(name, selected.graph());
+                        }
+                    }
                     deployed.warnOfDifferences(
                             services.stream().map(ServiceSummary::name).toList());
                     if (call.has(wait)) {

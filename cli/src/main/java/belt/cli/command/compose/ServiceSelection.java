@@ -17,11 +17,13 @@ import java.util.function.Consumer;
 /// are not among them.
 ///
 /// @param services in the order of their creation
+/// @param names those of all selected services, including any that are not deployed
 record ServiceSelection(
         DeployedProject deployed,
         ClusterClient manager,
         ServiceGraph graph,
-        List<ServiceSummary> services) {
+        List<ServiceSummary> services,
+        List<String> names) {
     /// What is selected along with the services on the command line.
     enum Related {
         NONE,
@@ -49,7 +51,8 @@ record ServiceSelection(
                     deployed,
                     manager,
                     ServiceGraph.chain(all.stream().map(ServiceSummary::name).toList()),
-                    all);
+                    all,
+                    all.stream().map(ServiceSummary::name).toList());
         }
         Compose compose = project.read(call, call.arguments());
         ServiceGraph graph = ServiceGraph.of(compose);
@@ -68,7 +71,8 @@ record ServiceSelection(
                 deployed,
                 manager,
                 graph,
-                all.stream().filter(each -> names.contains(each.name())).toList());
+                all.stream().filter(each -> names.contains(each.name())).toList(),
+                names.stream().sorted().toList());
     }
 
     /// Prints the result for a service.

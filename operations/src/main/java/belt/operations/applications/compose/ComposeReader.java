@@ -158,6 +158,10 @@ public final class ComposeReader {
             DependsOn.makeJobs(services);
         }
         Map<String, JsonObject> inactive = withoutProfiles(project.variables(), services, targets);
+        if (behaviour.has(Rule.DEFINED_DEPENDENCIES)) {
+            services.forEach(
+                    (name, service) -> References.checkDependencies(compose, name, service));
+        }
         List<String> unsupported = KeySupport.settle(compose, services, findings);
         Map<String, BuildDefinition> builds = new BuildReader(project, compose).read(services);
         var unawaited = new ArrayList<String>();

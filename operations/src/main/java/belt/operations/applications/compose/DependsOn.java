@@ -42,6 +42,10 @@ final class DependsOn {
         return all;
     }
 
+    static boolean isOptional(JsonObject entry) {
+        return entry.has("required") && !entry.flag("required");
+    }
+
     /// Leaves only what can be waited for, and makes jobs of the services that are to complete.
     ///
     /// @param services are changed
@@ -61,7 +65,7 @@ final class DependsOn {
         for (String other : service.object(KEY).members().keySet()) {
             JsonObject entry = service.object(KEY, other);
             JsonObject needed = services.get(other);
-            boolean optional = entry.has("required") && !entry.flag("required");
+            boolean optional = isOptional(entry);
             if (needed == null) {
                 if (!optional) {
                     notices.add(

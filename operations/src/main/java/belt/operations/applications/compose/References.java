@@ -40,6 +40,15 @@ final class References {
         }
     }
 
+    /// Rejects a required dependency on a service that no profile defines.
+    static void checkDependencies(Compose compose, String name, JsonObject service) {
+        for (String other : service.object(DependsOn.KEY).members().keySet()) {
+            if (!DependsOn.isOptional(service.object(DependsOn.KEY, other))) {
+                require(compose, name, "services", other);
+            }
+        }
+    }
+
     private static void require(Compose compose, String service, String section, String name) {
         Map<String, JsonObject> defined = compose.section(section);
         if (defined.containsKey(name)) {

@@ -158,9 +158,7 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
             throws InterruptedException {
         for (List<ServiceSummary> group : groups(services, graph)) {
             for (ServiceSummary service : group) {
-                for (Dependency each : graph.dependenciesOf(service.name())) {
-                    await(each);
-                }
+                awaitDependencies(service.name(), graph);
                 apis.recentManager().services().change(service.id(), change);
             }
             List<String> names = group.stream().map(ServiceSummary::name).toList();
@@ -174,6 +172,13 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
         return spec.schedule().isPresent() && !spec.stopped()
                 ? spec.forceUpdated()
                 : spec.withRunState(spec.runState().restart(timeout));
+    }
+
+    /// Waits for the health checks and jobs that a service depends on.
+    public void awaitDependencies(String service, ServiceGraph graph) throws InterruptedException {
+        for (Dependency each : graph.dependenciesOf(service)) {
+            await(each);
+        }
     }
 
     /// The order of the groups already satisfies `service_started`.
