@@ -20,7 +20,8 @@ enum ComposeDifference {
                     + " stopped containers or volumes, or change its image versions.",
             "\\S+ content .*"),
     REBOOTS(
-            "After a reboot, running containers start again and stopped ones stay stopped, regardless of their `restart` policy."),
+            "After a reboot, running containers start again and stopped ones stay stopped, regardless of their `restart` policy."
+                    + " `always` and `unless-stopped` are the same policy."),
     SECRETS(
             "Secrets and configs are read-only mounts, with mode 0444 by default.",
             "\\S+ (mode .*, belt -r--r--r--|mount .*, belt ro)"),

@@ -22,7 +22,7 @@ final class SequenceGenerator {
     /// Each round of this many steps has one reboot and one prune.
     private static final int ROUND = 20;
 
-    private static final String REPOSITORY = "127.0.0.1:5000/app:";
+    private static final String REPOSITORY = "127.0.0.1:5000/app";
 
     private final int seed;
     private final SplittableRandom random;
@@ -91,7 +91,9 @@ final class SequenceGenerator {
             web.keys.remove("image");
             web.keys.put("build", "source");
             actions.add(new SequenceAction.Publish(seed + "-base", 1));
-            write("source/Dockerfile", "FROM %s%d-base\nCOPY build /".formatted(REPOSITORY, seed));
+            write(
+                    "source/Dockerfile",
+                    "FROM %s%d-base\nCOPY build /".formatted(repository(), seed));
         }
         if (oneIn(4)) {
             Service job = addService("migrate");
@@ -134,7 +136,7 @@ final class SequenceGenerator {
 
     private Service addService(String name) {
         Service service = project.service(name);
-        service.keys.put("image", REPOSITORY + tag());
+        service.keys.put("image", repository() + tag());
         service.keys.put("environment", pick("[SERVICE=@]", "[SERVICE=@, 'VARIABLE=${VARIABLE}']"));
         service.keys.put("restart", restartPolicy());
         if (oneIn(2)) {
@@ -248,7 +250,7 @@ final class SequenceGenerator {
                 switch (random.nextInt(13)) {
                     case 0 -> set(name, "command", "[app, '%d']".formatted(step));
                     case 1 -> set(name, "environment", "[SERVICE=@, VARIABLE=%d]".formatted(step));
-                    case 2 -> set(pick("db", "tool"), "image", REPOSITORY + tag());
+                    case 2 -> set(pick("db", "tool"), "image", repository() + tag());
                     case 3 ->
                             set("web", "ports", pick("[]", "['" + ports(seed).getLast() + ":80']"));
                     case 4 -> set(name, "networks", pick("[back.end]", "[default, back.end]"));
@@ -312,7 +314,7 @@ final class SequenceGenerator {
             case 3 -> {
                 String mistake =
                         pick(
-                                "image: '" + REPOSITORY + "missing'",
+                                "image: '" + repository() + "missing'",
                                 "depends_on: [missing]",
                                 "unknown: key");
                 write("compose.override.yaml", "services: {db: {%s}}".formatted(mistake));
@@ -442,12 +444,19 @@ final class SequenceGenerator {
         return oneIn(3) ? "--profile extra " : "";
     }
 
+    /// Each sequence has its own, because belt takes a new project with the services and images of a vanished one for a rename.
+    private String repository() {
+        return REPOSITORY + seed + ":";
+    }
+
     private String tag() {
         return seed + pick("-a", "-b");
     }
 
+    /// A sequence uses only one of the two equivalent policies. See {@link ComposeDifference#REBOOTS}.
     private String restartPolicy() {
-        return pick("'no'", "always", "unless-stopped", "on-failure");
+        String always = seed % 2 == 0 ? "always" : "unless-stopped";
+        return pick("'no'", always, always, "on-failure");
     }
 
     private boolean oneIn(int count) {

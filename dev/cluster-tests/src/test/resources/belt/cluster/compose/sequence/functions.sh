@@ -1,29 +1,31 @@
 # shellcheck shell=bash
 # Functions for generated sequences, in addition to ../functions.sh.
-REPOSITORY=http://127.0.0.1:5000/v2/app
 
 registry() { in_network_of reference curl -sSf --noproxy "*" "$@"; }
 digest_of() { echo "sha256:$(sha256sum <"$1" | cut -d' ' -f1)"; }
 descriptor() { printf '{"mediaType": "application/vnd.oci.image.%s", "digest": "%s", "size": %d}' "$1" "$(digest_of "$2")" "$(wc -c <"$2")"; }
 
+# upload REPOSITORY FILE
 upload() {
     local url
-    url="$(registry -X POST -w '%header{location}' $REPOSITORY/blobs/uploads/)&digest=$(digest_of "$1")"
-    registry -T - "$url" <"$1"
+    url="$(registry -X POST -w '%header{location}' "$1/blobs/uploads/")&digest=$(digest_of "$2")"
+    registry -T - "$url" <"$2"
 }
 
-# publish VERSION TAG...: points each tag to a new image
+# publish VERSION TAG...: points each tag to a new image. A tag starts with the seed, which selects the repository.
 publish() {
-    local tag config
+    local tag config repository
     for tag in "${@:2}"; do
         config=$WORK/$tag.json
         printf '{"os": "linux", "architecture": "%s", "rootfs": {"type": "layers", "diff_ids": ["%s"]},
             "config": {"Env": ["PATH=/bin", "IMAGE=%s"], "Cmd": ["app"]}}' \
             "$(dpkg --print-architecture)" "$(digest_of "$WORK/layer.tar")" "$tag version $1" >"$config"
-        upload "$config"
+        repository=http://127.0.0.1:5000/v2/app${tag%%-*}
+        upload "$repository" "$WORK/layer.tar"
+        upload "$repository" "$config"
         printf '{"schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json", "config": %s, "layers": [%s]}' \
             "$(descriptor config.v1+json "$config")" "$(descriptor layer.v1.tar "$WORK/layer.tar")" |
-            registry -T - -H 'Content-Type: application/vnd.oci.image.manifest.v1+json' "$REPOSITORY/manifests/$tag"
+            registry -T - -H 'Content-Type: application/vnd.oci.image.manifest.v1+json' "$repository/manifests/$tag"
     done
 }
 
@@ -51,7 +53,6 @@ create_machines() {
     install "$(command -v busybox)" "$RESOURCES"/sequence/{app,probe} "$WORK/layer/bin"
     chroot "$WORK/layer" /bin/busybox --install -s /bin
     tar -C "$WORK/layer" -cf "$WORK/layer.tar" .
-    upload "$WORK/layer.tar"
 }
 
 # reboot DIRECTORY MACHINE...
