@@ -22,7 +22,9 @@ import belt.operations.applications.relocation.Relocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,10 +52,15 @@ class BindMountsTest {
     }
 
     private static Path onWorker(ServedWorld world, ServiceSpec spec) throws InterruptedException {
+        return onNode(world, "node2", spec);
+    }
+
+    private static Path onNode(ServedWorld world, String node, ServiceSpec spec)
+            throws InterruptedException {
         return Path.of(
                 world.served()
                         .nodes()
-                        .node("node2")
+                        .node(node)
                         .membership()
                         .images()
                         .orElseThrow()
@@ -317,21 +324,59 @@ class BindMountsTest {
     }
 
     @Test
-    void anotherCheckoutNeedsConsentToRemoveOnlyUntrackedReadOnlyFiles() throws Exception {
+    void filesThatAreNotInGitSurviveAnotherCheckoutAndACleanup() throws Exception {
         try (ServedWorld world = storingImages()) {
-            BeltRun run = world.run();
-            String laptop = checkout("laptop", "index", "a.html", "b.html", "key.pem", "old.pem");
-            run.belt(0, "compose", "up", "-d", "-y", "-f", laptop);
-            Files.delete(folder.resolve("laptop/site/old.pem"));
-            run.belt(0, "compose", "up", "-d", "-y", "-f", laptop);
+            String laptop = checkout("laptop", "index", "a.html", "key.pem", "old.pem");
+            Files.writeString(folder.resolve("laptop/site/draft"), "untracked");
+            deploySite(world, laptop);
+            Path site = deploySite(world, checkout("ci", "index"));
+            assertThat(site.toFile().list())
+                    .containsExactlyInAnyOrder("index", "draft", "key.pem", "old.pem");
+            assertThat(site.resolve("key.pem")).hasContent("key.pem");
+            assertThat(deploySite(world, checkout("next", "index"))).isEqualTo(site);
 
-            String ci = checkout("ci", "index", "b.html");
-            run.belt(10, "compose", "up", "-d", "-y", "-f", ci);
-            assertThat(run.err).contains("./site/key.pem", "data-loss").doesNotContain("a.html");
-            run.belt(0, "compose", "up", "-d", "-y", "-f", ci, "--accept-risk", "data-loss");
-            run.belt(0, "compose", "up", "-d", "-y", "-f", checkout("next", "index"));
-            assertThat(run.out).doesNotContain("nothing to do");
+            Files.delete(folder.resolve("laptop/site/old.pem"));
+            site = deploySite(world, laptop);
+            assertThat(site.resolve("old.pem")).doesNotExist();
+            Files.delete(folder.resolve("laptop/site/key.pem"));
+            assertThat(deploySite(world, laptop)).isEqualTo(site);
+            world.run().belt(0, "compose", "down", "-y", "-f", laptop);
+            assertThat(deploySite(world, laptop).resolve("key.pem")).hasContent("key.pem");
+
+            Files.writeString(
+                    Path.of(laptop),
+                    "services: {web: {image: belt.internal/app:1, volumes: [{type: bind, source: ./site, target: /site, read_only: true, x-belt: {bind: files}}]}}");
+            assertThat(deploySite(world, laptop).resolve("key.pem")).doesNotExist();
         }
+    }
+
+    @Test
+    void versionsOfALargeSourceShareTheirUnchangedFiles() throws Exception {
+        try (ServedWorld world = storingImages()) {
+            String file = checkout("laptop", "index");
+            var noise = new byte[1 << 20];
+            new Random(1).nextBytes(noise);
+            byte[] archive = Arrays.copyOf(noise, 8 << 20);
+            archive[0] = 0x1f;
+            archive[1] = (byte) 0x8b;
+            Path local = Files.write(folder.resolve("laptop/site/a.gz"), archive);
+            Files.write(local.resolveSibling("b.gz"), archive);
+            Files.createFile(local.resolveSibling("empty"));
+            Path first = deploySite(world, file);
+            Files.writeString(local.resolveSibling("index"), "edited");
+            Path second = deploySite(world, file);
+            assertThat(second.resolve("index")).hasContent("edited");
+            assertThat(second.resolve("empty")).isEmptyFile();
+            assertThat(Files.mismatch(second.resolve("b.gz"), local)).isNegative();
+            assertThat(Files.isSameFile(first.resolve("a.gz"), second.resolve("a.gz"))).isTrue();
+        }
+    }
+
+    /// @return the directory that the node mounts
+    private static Path deploySite(ServedWorld world, String file) throws InterruptedException {
+        world.run().belt(0, "compose", "up", "-d", "-y", "-f", file);
+        return onNode(
+                world, "node1", world.served().nodes().api().services().require("shop_web").spec());
     }
 
     @Test

@@ -132,6 +132,10 @@ public final class ClusterClient implements AutoCloseable {
         return new ContainerFiles(api, container);
     }
 
+    public BindClient binds() {
+        return new BindClient(api);
+    }
+
     public SystemClient system() {
         return new SystemClient(api);
     }

@@ -98,6 +98,13 @@ final class VolumeDocuments {
                                         user.text("Project"),
                                         user.text("Checkout"),
                                         user.text("Origin")))
+                        .toList(),
+                bind.objects("Copies").stream()
+                        .map(copy ->
+                                new BindStatus.Copy(
+                                        copy.text("Path"),
+                                        copy.text("Digest"),
+                                        copy.text("Checkout")))
                         .toList());
     }
 

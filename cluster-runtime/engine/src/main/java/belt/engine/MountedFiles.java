@@ -25,6 +25,7 @@ public final class MountedFiles {
     /// @param targets the paths of all its mounts
     public record Container(
             boolean exited,
+            Instant createdAt,
             Instant startedAt,
             Instant finishedAt,
             List<FileMount> files,
@@ -67,6 +68,7 @@ public final class MountedFiles {
         return Optional.of(
                 new Container(
                         json.at("/State/Status").asText().equals("exited"),
+                        time(json.path("Created")),
                         time(json.at("/State/StartedAt")),
                         time(json.at("/State/FinishedAt")),
                         files,

@@ -1,6 +1,7 @@
 package belt.model;
 
 import belt.core.BeltException;
+import belt.model.image.FileIndex;
 import belt.model.setting.RunState;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -32,16 +33,25 @@ public final class ContainerFeatures {
         List<String> ofSpecs =
                 withOptions(
                         components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
-        return Stream.concat(ofSpecs.stream(), Stream.of(RunState.FEATURE)).toList();
+        return Stream.concat(ofSpecs.stream(), Stream.of(RunState.FEATURE, FileIndex.FEATURE))
+                .toList();
     }
 
     /// The features that a manager needs to store this spec, and a node needs to run it.
     public List<String> requiredBy(ContainerSpec spec) {
-        return withOptions(
-                components.stream()
-                        .filter(component ->
-                                !Objects.equals(value(component, spec), value(component, unset))),
-                spec.taskOptions().stream());
+        List<String> features =
+                withOptions(
+                        components.stream()
+                                .filter(component ->
+                                        !Objects.equals(
+                                                value(component, spec), value(component, unset))),
+                        spec.taskOptions().stream());
+        for (ProjectMount mount : spec.projectMounts()) {
+            if (FileIndex.isPacked(mount.image())) {
+                return Stream.concat(features.stream(), Stream.of(FileIndex.FEATURE)).toList();
+            }
+        }
+        return features;
     }
 
     private static List<String> withOptions(

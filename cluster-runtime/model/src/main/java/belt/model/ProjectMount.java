@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Files of a Compose project that a node puts into the source of a mount before the container starts.
 ///
 /// @param source the {@link Mount#source} that gets the files: a volume's name, or the relative path of a read-only bind
-/// @param image the pinned cluster image whose only layer holds the files; empty for an empty directory
+/// @param image the pinned cluster image that holds the files; empty for an empty directory
 /// @param seedOnly whether a volume gets the files only once, rather than with each new version
 /// @param origin the project directory from which this version was first shipped; empty if unknown
 /// @param dataPaths paths in the volume that are databases or declared as data, which updates leave alone once they are seeded

@@ -4,11 +4,11 @@ package belt.cluster;
 enum ComposeDifference {
     LOCAL_EDITS(
             "Local edits to bind-mounted files, secrets, and configs arrive with the next `up`, which restarts or replaces the containers that"
-                    + " mount them. Files that containers write stay in the cluster.",
+                    + " mount them. Files that containers write stay in the cluster, except for the output of `run`.",
             "\\S+ container: Compose kept, belt new"),
     CHECKOUTS(
-            "All checkouts of a project share its bind-mounted data. A file is not removed from a writable mount because another checkout"
-                    + " lacks it, but deploying from that checkout restarts the containers with the mount."),
+            "All checkouts of a project share its bind-mounted data. A file is not removed because another checkout"
+                    + " lacks it, unless it is read-only and was deleted in Git, but deploying from that checkout restarts the containers with the mount."),
     BUILDS(
             "`up` behaves as if you had passed `--build`. So does `run`, except for running dependencies and images deployed from `build`."),
     CONSENT(

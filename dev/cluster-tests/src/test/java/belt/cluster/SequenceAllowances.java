@@ -40,7 +40,7 @@ final class SequenceAllowances {
         edit.readers()
                 .forEach(service ->
                         undeployedEdits.add(new MountedFile(service, edit.pathInContainer())));
-        if (edit.text().isEmpty() && edit.path().startsWith("site/")) {
+        if (edit.text().isEmpty()) {
             deletedPaths.add(edit.pathInContainer());
         }
     }

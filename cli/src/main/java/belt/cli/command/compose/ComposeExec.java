@@ -10,8 +10,10 @@ import belt.client.ProcessClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.operations.applications.copy.BindOutput;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.workspace.state.StateProblem;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -69,10 +71,25 @@ final class ComposeExec implements Command {
                         call.find(process.workdir).orElse(""),
                         process.readsInput(call),
                         call.has(process.detach));
+        long startNanos = System.nanoTime();
+        int code;
         try {
-            return TaskConsole.exec(call, task, request, process.hasTerminal(call));
+            code = TaskConsole.exec(call, task, request, process.hasTerminal(call));
         } catch (BeltException.Unreachable e) {
             throw TaskConsole.explain(call, task, key, e);
         }
+
+        if (code == 0 && !task.spec().container().projectMounts().isEmpty()) {
+            try {
+                var output =
+                        new BindOutput(
+                                TaskConsole.node(call, task), task, ProcessOptions.command(call));
+                ComposeRun.warnAboutOutput(
+                        call, output.findNamed(Duration.ofNanos(System.nanoTime() - startNanos)));
+            } catch (BeltException e) {
+                call.out().warn("cannot check for files that stay on the node: " + e.getMessage());
+            }
+        }
+        return code;
     }
 }

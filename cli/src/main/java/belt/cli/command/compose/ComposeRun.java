@@ -24,6 +24,8 @@ import belt.model.ServiceName;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.RunOverrides;
+import belt.operations.applications.copy.BindOutput;
+import belt.operations.applications.copy.OutputSelection;
 import belt.operations.applications.copy.RunMount;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectPlan;
@@ -31,11 +33,14 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /// `belt compose run`.
@@ -102,6 +107,8 @@ final class ComposeRun implements Command {
     }
 
     private int deploy(Call call) throws InterruptedException {
+        Instant plannedAt = call.io().environment().clock().instant();
+        var directory = new AtomicReference<Path>();
         var local = new ArrayList<RunMount>();
         DeployOptions.Planned planned =
                 deploy.plan(
@@ -109,7 +116,10 @@ final class ComposeRun implements Command {
                         project,
                         List.of(call.argument(0)),
                         false,
-                        compose -> local.addAll(override(call, compose)));
+                        compose -> {
+                            directory.set(compose.directory().toAbsolutePath().normalize());
+                            local.addAll(override(call, compose));
+                        });
         String service = planned.project().spec().serviceName(call.argument(0));
         boolean attached = !call.has(process.detach);
         String name = jobName(call, planned.project(), service);
@@ -135,9 +145,19 @@ final class ComposeRun implements Command {
                                     + Risks.named(affected)
                                     + "; belt compose restart restores the deployed files");
         }
-        warnAboutOutput(call, plan, name, local);
+        if (!attached) {
+            warnAboutOutput(call, plan, name);
+        }
         return DeployRun.of(call, planned.application(), plan)
-                .run(() -> attached ? attach(call, name, local) : detach(call, name));
+                .run(() ->
+                        attached
+                                ? attach(
+                                        call,
+                                        name,
+                                        local,
+                                        Objects.requireNonNull(directory.get()),
+                                        plannedAt)
+                                : detach(call, name));
     }
 
     private String jobName(Call call, ProjectPlan plan, String service) {
@@ -158,8 +178,7 @@ final class ComposeRun implements Command {
         return name;
     }
 
-    private static void warnAboutOutput(
-            Call call, StackPlan plan, String job, List<RunMount> local) {
+    private static void warnAboutOutput(Call call, StackPlan plan, String job) {
         List<String> targets =
                 plan.steps().stream()
                         .flatMap(step -> step.deployed().stream())
@@ -169,13 +188,11 @@ final class ComposeRun implements Command {
                                 !mount.readOnly()
                                         && mount.source().contains(ProjectMount.VOLUME_INFIX))
                         .map(Mount::target)
-                        .filter(target ->
-                                local.stream().noneMatch(mount -> mount.target().equals(target)))
                         .toList();
         warnAboutOutput(call, targets);
     }
 
-    private static void warnAboutOutput(Call call, List<String> targets) {
+    static void warnAboutOutput(Call call, List<String> targets) {
         if (!targets.isEmpty()) {
             call.out()
                     .warn(
@@ -187,16 +204,25 @@ final class ComposeRun implements Command {
         }
     }
 
-    private int attach(Call call, String job, List<RunMount> local) throws InterruptedException {
+    private int attach(
+            Call call, String job, List<RunMount> local, Path directory, Instant plannedAt)
+            throws InterruptedException {
         boolean unfinished = false;
         try (var _ = call.interrupts().remoteCommand()) {
             TaskSummary task = project.deployed(call).awaitContainer(job);
             List<Path> kept =
                     BindConflicts.report(call.apis().recentManager(), List.of(job), call.out());
+            List<String> command = ProcessOptions.command(call);
+            List<String> explicit = local.stream().map(RunMount::target).toList();
+            for (Mount mount : task.spec().container().mounts()) {
+                BindConflicts.requireUpdated(
+                        mount,
+                        kept,
+                        path ->
+                                explicit.contains(Path.of(mount.target()).toString())
+                                        || OutputSelection.names(command, path));
+            }
             for (RunMount mount : local) {
-                task.spec().container().mounts().stream()
-                        .filter(each -> Path.of(each.target()).equals(Path.of(mount.target())))
-                        .forEach(each -> BindConflicts.requireUpdated(each, kept));
                 mount.upload(files(call, task), task);
             }
             try {
@@ -205,9 +231,17 @@ final class ComposeRun implements Command {
                                 call, task, process.readsInput(call), process.hasTerminal(call));
                 // The job is kept if its files cannot be copied back.
                 unfinished = true;
-                for (RunMount mount : ending.finished() ? local : List.<RunMount>of()) {
-                    mount.download(files(call, task), task);
-                    warnAboutOutput(call, mount.leftOnNode());
+                if (ending.finished()) {
+                    for (RunMount mount : local) {
+                        mount.download(files(call, task), task);
+                    }
+                    var output = new BindOutput(TaskConsole.node(call, task), task, command);
+                    warnAboutOutput(
+                            call,
+                            output.download(
+                                    new BindOutput.Destination(
+                                            directory, plannedAt, explicit, kept),
+                                    call.apis().recentManager()));
                 }
                 unfinished = !ending.finished();
                 return ending.code();

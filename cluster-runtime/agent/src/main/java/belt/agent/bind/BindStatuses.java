@@ -21,12 +21,14 @@ public final class BindStatuses {
     private static final int MAX_ENTRIES = 1000;
 
     private static final long MAX_BYTES = 4 << 20;
+    private static final int MAX_COPIES = 100;
 
     /// @param entries none if there are too many
     private record Summary(
             List<Object> stamp,
             boolean seedOnly,
             List<BindStatus.User> users,
+            List<BindStatus.Copy> copies,
             NavigableMap<String, TreeEntry> entries) {}
 
     /// By data directory. The record of a large volume is expensive to read.
@@ -73,7 +75,8 @@ public final class BindStatuses {
                             isUnchanged(new ConfinedTree(data), summary.entries()),
                             Files.isRegularFile(content, LinkOption.NOFOLLOW_LINKS)
                                     && Files.size(content) > 0,
-                            summary.users()));
+                            summary.users(),
+                            summary.copies()));
         } catch (IOException _) {
             // Adopted content has no record until its first task starts.
             return Optional.of(new BindStatus(false, false, false, List.of()));
@@ -91,9 +94,23 @@ public final class BindStatuses {
         if (summary == null || !summary.stamp().equals(stamp)) {
             Shipped shipped = Shipped.read(data);
             ShipmentHistory history = shipped.historyOf(volume);
-            // Files that only another checkout has shipped are in no current image.
+            List<BindStatus.Copy> copies =
+                    shipped.entries().stream()
+                            .filter(each ->
+                                    each.mode() == TreeEntry.UNKNOWN_MODE
+                                            && history.copiedBack().containsKey(each.path()))
+                            .limit(MAX_COPIES)
+                            .map(each ->
+                                    new BindStatus.Copy(
+                                            each.path(),
+                                            each.content(),
+                                            history.copiedBack().getOrDefault(each.path(), "")))
+                            .toList();
+            // Copies, and files that only another checkout has shipped, are in no current image.
             boolean complete =
-                    !history.listings().isEmpty()
+                    shipped.entries().stream()
+                                    .noneMatch(each -> each.mode() == TreeEntry.UNKNOWN_MODE)
+                            && !history.listings().isEmpty()
                             && history.listings().getLast().paths().size()
                                     >= shipped.entries().size();
             summary =
@@ -101,6 +118,7 @@ public final class BindStatuses {
                             stamp,
                             history.seedOnly(),
                             history.users(),
+                            copies,
                             TreeUpdate.byPath(
                                     complete && shipped.entries().size() <= MAX_ENTRIES
                                             ? shipped.entries()

@@ -6,6 +6,6 @@ import java.io.InputStream;
 /// The source of shipped files.
 @FunctionalInterface
 public interface Layers {
-    /// Opens the only layer of a pinned cluster image as a tar archive, fetching it if necessary.
-    InputStream open(String image) throws IOException, InterruptedException;
+    /// Opens a layer of a pinned cluster image, fetching the image if necessary. The first layer is 0.
+    InputStream open(String image, int layer) throws IOException, InterruptedException;
 }

@@ -11,8 +11,8 @@ import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.VolumeMarker;
+import belt.model.image.FileIndex;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -255,10 +255,16 @@ public final class ProjectFiles {
                 version.toString(),
                 () -> {
                     if (Files.notExists(content, LinkOption.NOFOLLOW_LINKS)) {
-                        try (var staging = new Staging(version.resolve("staging"));
-                                InputStream layer = layers.open(image)) {
-                            staging.unpack(layer);
+                        try (var staging = new Staging(version.resolve("staging"))) {
+                            staging.unpack(layers, image);
+                            boolean packed = FileIndex.isPacked(image);
+                            if (packed) {
+                                reuseVersions(staging);
+                            }
                             staging.publish(content);
+                            if (packed) {
+                                Shipped.NONE.withEntries(staging.entries()).write(version);
+                            }
                         }
                     }
                     if (Files.isSymbolicLink(content)) {
@@ -267,6 +273,18 @@ public final class ProjectFiles {
                     lastUsed.put(version, clock.instant());
                     return content;
                 });
+    }
+
+    private void reuseVersions(Staging staging) throws IOException {
+        try (Stream<Path> versions = Files.list(directory)) {
+            for (Path version : versions.filter(each -> !Files.isSymbolicLink(each)).toList()) {
+                staging.reuse(version, Shipped.read(version).entries());
+            }
+        }
+    }
+
+    public CommandOutputs outputs() {
+        return new CommandOutputs(engine.volumes(), locks, clock);
     }
 
     /// Deletes the unpacked versions and links that no container mounts. They can be unpacked again from their images.

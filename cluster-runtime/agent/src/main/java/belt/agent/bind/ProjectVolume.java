@@ -3,7 +3,6 @@ package belt.agent.bind;
 import belt.model.FileConflict;
 import belt.model.ProjectMount;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -108,8 +107,14 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             throws IOException, InterruptedException {
         try (Staging staging = staging()) {
             unpack(mount, staging);
-            staging.sync();
             NavigableMap<String, TreeEntry> before = applied(last);
+            Map<String, TreeEntry> received = Map.copyOf(before);
+            for (TreeEntry entry : staging.entries()) {
+                if (!entry.equals(before.get(entry.path()))) {
+                    staging.file(entry.path());
+                }
+            }
+            staging.sync();
             ShipmentHistory history =
                     protectCopies(mount, last.historyOf(mount.source()), staging.entries(), before);
             Set<String> removable =
@@ -133,8 +138,15 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                             .apply(before, removable, !last.pending().isEmpty());
             ConflictFile.write(data, result.conflicts());
             staging.sync();
+            // The checkout that has a protected copy can still edit it later.
+            NavigableMap<String, TreeEntry> base = TreeUpdate.byPath(result.entries());
+            received.forEach((path, entry) -> {
+                if (!before.containsKey(path)) {
+                    base.putIfAbsent(path, entry);
+                }
+            });
             return last.withHistory(history.withVersion(mount, paths, added))
-                    .startedBy(user, mount, result.entries());
+                    .startedBy(user, mount, List.copyOf(base.values()));
         }
     }
 
@@ -170,6 +182,9 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
                     && !copiedTo.equals(ANY_CHECKOUT)
                     && (rollback || !copiedTo.equals(checkout))) {
                 before.remove(entry.path());
+                if (mount.findDeclared(entry.path()).isEmpty()) {
+                    copies.put(entry.path(), copiedTo);
+                }
             }
         }
         return history.withCopiedBack(copies);
@@ -233,9 +248,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     private void unpack(ProjectMount mount, Staging staging)
             throws IOException, InterruptedException {
         if (!mount.image().isEmpty()) {
-            try (InputStream layer = layers.open(mount.image())) {
-                staging.unpack(layer);
-            }
+            staging.unpack(layers, mount.image());
         }
     }
 }

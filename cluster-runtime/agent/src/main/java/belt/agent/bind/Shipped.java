@@ -124,6 +124,10 @@ public record Shipped(
         return new Shipped(image, entries, pending, services, origin, temporary, revision, other);
     }
 
+    Shipped withEntries(List<TreeEntry> other) {
+        return new Shipped(image, other, pending, services, origin, temporary, revision, history);
+    }
+
     Shipped updating(List<TreeEntry> base, List<TreeEntry> next) {
         return new Shipped("", base, next, services, origin, temporary, revision, history);
     }

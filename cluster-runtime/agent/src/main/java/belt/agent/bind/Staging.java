@@ -6,24 +6,36 @@ import belt.core.tar.TarEntry;
 import belt.core.tar.TarInput;
 import belt.linux.Command;
 import belt.model.ProjectMount;
+import belt.model.image.FileIndex;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A private directory in which entries are prepared before they are moved into place. Entries are not nested here, so each can move on its own.
 final class Staging implements AutoCloseable {
     private final Path directory;
     private final List<TreeEntry> entries = new ArrayList<>();
+    private @Nullable PackReader packs;
+    private boolean synced;
 
     /// Discards what an interrupted attempt has left.
     Staging(Path directory) throws IOException {
@@ -39,43 +51,96 @@ final class Staging implements AutoCloseable {
         return List.copyOf(entries);
     }
 
-    Path file(String path) {
+    /// The files of a packed image are extracted only when they are asked for.
+    Path file(String path) throws IOException {
+        if (packs != null) {
+            packs.extract(path, this::create);
+        }
+        return location(path);
+    }
+
+    private Path location(String path) {
         return directory.resolve(Sha256.ofText(path));
     }
 
-    void unpack(InputStream layer) throws IOException {
-        var tar = new TarInput(layer);
-        for (Optional<TarEntry> next = tar.next(); next.isPresent(); next = tar.next()) {
-            TarEntry entry = next.get();
-            if (!(entry.name() + "/").startsWith(ProjectMount.CONTENT + "/")) {
-                throw new IOException("unexpected entry " + entry.name());
+    void unpack(Layers layers, String image) throws IOException, InterruptedException {
+        try (InputStream layer = layers.open(image, 0)) {
+            if (FileIndex.isPacked(image)) {
+                FileIndex index = FileIndex.read(layer);
+                packs = new PackReader(layers, image, index);
+                for (FileIndex.Entry entry : index.entries()) {
+                    add(
+                            entry.header(),
+                            entry.digest().isEmpty() ? Sha256.ofText("") : entry.digest());
+                }
+                return;
             }
-            Path file = file(entry.name());
-            String content =
-                    switch (entry.type()) {
-                        case DIRECTORY -> {
-                            Files.createDirectory(file);
-                            yield TreeEntry.DIRECTORY;
-                        }
-                        case SYMBOLIC_LINK ->
-                                TreeEntry.LINK
-                                        + Files.readSymbolicLink(
-                                                Files.createSymbolicLink(
-                                                        file, Path.of(entry.linkTarget())));
-                        case FILE -> {
-                            Files.copy(tar, file);
-                            yield Sha256.ofFile(file);
-                        }
-                        case OTHER -> throw new IOException(entry.name() + " is a special file");
-                    };
-            var staged =
-                    new TreeEntry(entry.name(), content, entry.mode(), entry.uid(), entry.gid());
-            Files.setAttribute(file, "unix:uid", entry.uid(), LinkOption.NOFOLLOW_LINKS);
-            Files.setAttribute(file, "unix:gid", entry.gid(), LinkOption.NOFOLLOW_LINKS);
-            if (!staged.isLink()) {
-                Files.setAttribute(file, "unix:mode", entry.mode());
+            var tar = new TarInput(layer);
+            for (Optional<TarEntry> next = tar.next(); next.isPresent(); next = tar.next()) {
+                MessageDigest digest = Sha256.algorithm();
+                create(next.get(), new DigestInputStream(tar, digest));
+                add(next.get(), HexFormat.of().formatHex(digest.digest()));
             }
-            entries.add(staged);
+        }
+    }
+
+    /// Takes the files that are the same in an earlier tree as hard links. Neither tree may ever be written to.
+    void reuse(Path root, List<TreeEntry> earlier) {
+        PackReader reader = packs;
+        var same = new HashSet<>(earlier);
+        for (TreeEntry entry : entries) {
+            if (reader != null
+                    && !entry.isDirectory()
+                    && !entry.isLink()
+                    && reader.isPending(entry.path())
+                    && same.contains(entry)) {
+                try {
+                    Files.createLink(location(entry.path()), root.resolve(entry.path()));
+                    reader.skip(entry.path());
+                } catch (IOException _) {
+                    return; // The tree is being collected, so the remaining files are extracted.
+                }
+            }
+        }
+    }
+
+    private void add(TarEntry entry, String digest) throws IOException {
+        if (!(entry.name() + "/").startsWith(ProjectMount.CONTENT + "/")) {
+            throw new IOException("unexpected entry " + entry.name());
+        }
+        String content =
+                switch (entry.type()) {
+                    case DIRECTORY -> TreeEntry.DIRECTORY;
+                    case SYMBOLIC_LINK -> TreeEntry.LINK + Path.of(entry.linkTarget());
+                    case FILE -> digest;
+                    case OTHER -> throw new IOException(entry.name() + " is a special file");
+                };
+        entries.add(new TreeEntry(entry.name(), content, entry.mode(), entry.uid(), entry.gid()));
+    }
+
+    private void create(TarEntry entry, InputStream content) throws IOException {
+        Path file = location(entry.name());
+        switch (entry.type()) {
+            case DIRECTORY -> Files.createDirectory(file);
+            case SYMBOLIC_LINK -> Files.createSymbolicLink(file, Path.of(entry.linkTarget()));
+            case FILE, OTHER -> write(file, content, entry.sizeBytes());
+        }
+        Files.setAttribute(file, "unix:uid", entry.uid(), LinkOption.NOFOLLOW_LINKS);
+        Files.setAttribute(file, "unix:gid", entry.gid(), LinkOption.NOFOLLOW_LINKS);
+        if (entry.type() != TarEntry.Type.SYMBOLIC_LINK) {
+            Files.setAttribute(file, "unix:mode", entry.mode());
+        }
+    }
+
+    private void write(Path file, InputStream content, long sizeBytes) throws IOException {
+        try (FileChannel out =
+                FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            if (out.transferFrom(Channels.newChannel(content), 0, sizeBytes) != sizeBytes) {
+                throw new EOFException("the layer ends in the middle of a file");
+            }
+            if (synced) {
+                out.force(true);
+            }
         }
     }
 
@@ -101,6 +166,7 @@ final class Staging implements AutoCloseable {
     /// One flush of the file system is much faster than one for each file.
     void sync() throws InterruptedException {
         Command.of("sync", "-f", directory.toString()).within(Duration.ofMinutes(10)).output();
+        synced = true;
     }
 
     @Override

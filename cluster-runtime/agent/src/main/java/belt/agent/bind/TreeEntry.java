@@ -10,6 +10,9 @@ public record TreeEntry(String path, String content, int mode, int uid, int gid)
     static final String DIRECTORY = "directory";
     static final String LINK = "link:";
 
+    /// Marks a file that was copied to a checkout, which has not shipped it yet.
+    static final int UNKNOWN_MODE = -1;
+
     /// A view of the entries inside a directory.
     static Map<String, TreeEntry> below(String path, NavigableMap<String, TreeEntry> entries) {
         return entries.subMap(path + '/', path + (char) ('/' + 1));

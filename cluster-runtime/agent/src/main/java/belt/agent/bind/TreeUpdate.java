@@ -190,6 +190,11 @@ record TreeUpdate(
             }
             return Optional.empty();
         }
+        if (old != null
+                && old.mode() == TreeEntry.UNKNOWN_MODE
+                && old.content().equals(entry.content())) {
+            return Optional.empty(); // the unchanged copy of a container's file
+        }
         boolean untouched = old != null && current.equals(old.content());
         if (!untouched && current.equals(entry.content())) {
             return Optional.empty(); // a container wrote it, and may still have it open
@@ -233,7 +238,8 @@ record TreeUpdate(
     }
 
     private static boolean hasNewOwner(TreeEntry entry, TreeEntry old) {
-        return entry.uid() != old.uid() || entry.gid() != old.gid();
+        return old.mode() != TreeEntry.UNKNOWN_MODE
+                && (entry.uid() != old.uid() || entry.gid() != old.gid());
     }
 
     /// Whether a directory looks like one that was created for a nested bind before its files arrived.

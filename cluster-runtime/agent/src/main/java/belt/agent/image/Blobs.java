@@ -143,10 +143,31 @@ final class Blobs {
         return hex;
     }
 
+    /// Samples the content, because compressing photos and archives is slow and saves nothing.
     private static final class FastGzip extends GZIPOutputStream {
+        private static final int SAMPLE_BYTES = 8 << 10;
+        private static final int SAMPLE_INTERVAL_BYTES = 256 << 10;
+
+        private long unsampledBytes = SAMPLE_INTERVAL_BYTES;
+
         FastGzip(OutputStream out) throws IOException {
             super(out, BUFFER_BYTES);
             def.setLevel(Deflater.BEST_SPEED);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+            if (unsampledBytes >= SAMPLE_INTERVAL_BYTES && length >= SAMPLE_BYTES) {
+                unsampledBytes = 0;
+                try (var sample = new Deflater(Deflater.BEST_SPEED)) {
+                    sample.setInput(bytes, offset, SAMPLE_BYTES);
+                    sample.finish();
+                    boolean shrinks = sample.deflate(new byte[SAMPLE_BYTES]) < SAMPLE_BYTES * 0.95;
+                    def.setLevel(shrinks ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+                }
+            }
+            unsampledBytes += length;
+            super.write(bytes, offset, length);
         }
     }
 

@@ -15,7 +15,6 @@ import belt.model.image.ClusterImage;
 import belt.model.image.RegistryImage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,8 +57,7 @@ public final class NodeImages {
         this.folder = folder;
         this.origins = new ImageOrigins(folder.resolve("origins"));
         this.clock = clock;
-        this.projectFiles =
-                new ProjectFiles(engine, folder.resolve("files"), this::openLayer, clock);
+        this.projectFiles = new ProjectFiles(engine, folder.resolve("files"), fileImages(), clock);
         var store =
                 new ImageBuilder.Store() {
                     @Override
@@ -271,22 +269,8 @@ public final class NodeImages {
         return projectFiles;
     }
 
-    private InputStream openLayer(String reference) throws IOException, InterruptedException {
-        String digest =
-                ClusterImage.find(reference)
-                        .map(ClusterImage::digest)
-                        .filter(ClusterImage::isDigest)
-                        .orElseThrow(() ->
-                                new IOException(reference + " is not a pinned cluster image"));
-        ImageExchange exchange = exchange();
-        ImageStore store = exchange.store();
-        return store.using(() -> {
-            List<String> layers = exchange.fetcher().require(digest).layers();
-            if (layers.size() != 1 || !store.verify(layers.getFirst())) {
-                throw new IOException(reference + " does not have exactly one intact layer");
-            }
-            return Blobs.unpacked(Files.newInputStream(store.blobs().file(layers.getFirst())));
-        });
+    public FileImages fileImages() {
+        return new FileImages(this::exchange);
     }
 
     public BuilderInfo builder() throws InterruptedException {

@@ -57,7 +57,7 @@ final class FakeLayers implements Layers {
     }
 
     @Override
-    public InputStream open(String image) {
+    public InputStream open(String image, int layer) {
         return new ByteArrayInputStream(Objects.requireNonNull(layers.get(image)));
     }
 }

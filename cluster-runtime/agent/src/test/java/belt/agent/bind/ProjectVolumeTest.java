@@ -5,21 +5,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.RandomId;
+import belt.core.Sha256;
 import belt.core.codec.RecordCodec;
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarInput;
+import belt.model.BindStatus;
 import belt.model.FileConflict;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.Shipment;
+import belt.model.image.FileIndex;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +62,9 @@ class ProjectVolumeTest {
         var broken =
                 new ProjectVolume(
                         data,
-                        image -> new ByteArrayInputStream(layers.open(image).readNBytes(1600)),
+                        (image, layer) ->
+                                new ByteArrayInputStream(
+                                        layers.open(image, layer).readNBytes(1600)),
                         Clock.systemUTC());
         assertThatThrownBy(() ->
                         broken.provide(
@@ -495,5 +506,65 @@ class ProjectVolumeTest {
         start("web", layers.add(""), false);
 
         assertThat(ConflictFile.read(data)).singleElement().matches(FileConflict::isRemoval);
+    }
+
+    @Test
+    void theOutputOfACommandCanBeEditedButItsUnchangedCopyIsNeverApplied() throws Exception {
+        ProjectMount first = from("laptop", layers.add("", "/backup=", "/code=1"));
+        deploy("web", 1, first);
+        Files.writeString(content.resolve("backup"), "dump");
+        Files.writeString(content.resolve("rotated"), "dump");
+        Files.writeString(content.resolve("live"), SQLITE);
+        Files.createFile(Files.createDirectory(content.resolve("pg")).resolve("PG_VERSION"));
+        assertThat(CommandOutputs.scan(data, "content", Instant.EPOCH))
+                .extracting(file -> file.name() + " " + file.database())
+                .containsExactlyInAnyOrder("backup false", "rotated false", "live true");
+        List<BindStatus.Copy> copies =
+                Stream.of("backup", "rotated")
+                        .map(name ->
+                                new BindStatus.Copy(
+                                        "content/" + name, Sha256.ofText("dump"), "laptop"))
+                        .toList();
+        CommandOutputs.addToBase(first.source(), data, copies);
+        assertThat(new BindStatuses().find(first.source(), data).orElseThrow().copies())
+                .isEqualTo(copies);
+
+        Files.delete(content.resolve("rotated"));
+        deploy("web", 2, from("ci", layers.add("", "/backup=", "/code=2")));
+        assertThat(content.resolve("backup")).hasContent("dump");
+        deploy("web", 3, from("laptop", layers.add("", "/backup=edited", "/rotated=dump")));
+        assertThat(content.resolve("backup")).hasContent("edited");
+        assertThat(content.resolve("rotated")).doesNotExist();
+    }
+
+    @Test
+    void anUpdateReadsOnlyThePacksThatHaveChanged() throws Exception {
+        var read = new ArrayList<String>();
+        for (String text : List.of("first", "second")) {
+            var entries = new ArrayList<FileIndex.Entry>();
+            var tar = new TarInput(layers.open(layers.add("", "/a=large", "/b=" + text), 0));
+            for (Optional<TarEntry> next = tar.next(); next.isPresent(); next = tar.next()) {
+                // Each file is a pack, named by its content.
+                String pack = new String(tar.readAllBytes(), StandardCharsets.UTF_8);
+                entries.add(new FileIndex.Entry(next.get(), Sha256.ofText(pack), pack, 0, ""));
+            }
+            var index = new FileIndex(entries);
+            Layers packed =
+                    (_, layer) -> {
+                        if (layer == 0) {
+                            return new ByteArrayInputStream(index.encode());
+                        }
+                        read.add(index.packs().get(layer - 1));
+                        return new ByteArrayInputStream(
+                                read.getLast().getBytes(StandardCharsets.UTF_8));
+                    };
+            new ProjectVolume(data, packed, Clock.systemUTC())
+                    .provide(
+                            from("laptop", "belt.internal/packed/a:" + text),
+                            new FileUser("web", 1, false));
+            assertThat(content.resolve("a")).hasContent("large");
+            assertThat(content.resolve("b")).hasContent(text);
+        }
+        assertThat(read).containsExactly("large", "first", "second");
     }
 }

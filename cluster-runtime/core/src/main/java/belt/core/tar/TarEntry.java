@@ -2,7 +2,7 @@ package belt.core.tar;
 
 import java.time.Instant;
 
-/// The header of one entry of a tar archive.
+/// The header of one entry of a tar archive. It is stored in images, so components are only added at the end.
 ///
 /// @param name the path as stored, without a directory's trailing slash
 /// @param mode the permission bits

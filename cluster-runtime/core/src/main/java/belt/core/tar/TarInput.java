@@ -20,6 +20,8 @@ public final class TarInput extends InputStream {
     private final InputStream in;
     private long left;
     private int padding;
+    private long contentOffset;
+    private long nextHeaderOffset;
 
     public TarInput(InputStream in) {
         this.in = in;
@@ -59,6 +61,8 @@ public final class TarInput extends InputStream {
             }
             left = extended.containsKey("size") ? number(extended.get("size"), 10) : size(header);
             padding = Math.floorMod(-left, TarOutput.BLOCK);
+            contentOffset = nextHeaderOffset + TarOutput.BLOCK;
+            nextHeaderOffset = contentOffset + left + padding;
             switch (header[156]) {
                 case 'x' -> readPaxRecords(extension(), extended);
                 case 'g' -> {} // a global header, such as the commit id from git archive
@@ -69,6 +73,11 @@ public final class TarInput extends InputStream {
                 }
             }
         }
+    }
+
+    /// Where the content of the current entry begins in the archive.
+    public long contentOffset() {
+        return contentOffset;
     }
 
     private TarEntry entry(byte[] header, Map<String, String> extended) throws IOException {

@@ -2,6 +2,7 @@ package belt.daemon.api;
 
 import belt.agent.image.NodeImages;
 import belt.core.Secret;
+import belt.http.swarm.node.BindFiles;
 import belt.http.swarm.node.ClusterImages;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
@@ -71,5 +72,10 @@ record DaemonImages(NodeImages images) implements ClusterImages {
     public List<String> volumes(String reference, boolean pull, @Nullable Secret login)
             throws InterruptedException {
         return images.volumes(reference, pull, login);
+    }
+
+    @Override
+    public BindFiles bindFiles() {
+        return new DaemonBindFiles(images);
     }
 }

@@ -77,6 +77,15 @@ public final class VolumeJson {
                             o.text("Checkout", user.checkout());
                             o.text("Origin", user.origin());
                         }));
+        json.arrayIfAny(
+                "Copies",
+                bind.copies(),
+                (w, copy) ->
+                        w.object(o -> {
+                            o.text("Path", copy.path());
+                            o.text("Digest", copy.digest());
+                            o.text("Checkout", copy.checkout());
+                        }));
     }
 
     private static void writeWriter(JsonWriter json, VolumeWriter writer) {

@@ -12,6 +12,7 @@ import belt.http.swarm.cluster.OperatorsApi;
 import belt.http.swarm.cluster.ResourcesApi;
 import belt.http.swarm.cluster.SwarmApi;
 import belt.http.swarm.cluster.TicketsApi;
+import belt.http.swarm.image.BindFilesApi;
 import belt.http.swarm.image.ClusterImagesApi;
 import belt.http.swarm.log.BeltNodeApi;
 import belt.http.swarm.log.LogSource;
@@ -112,6 +113,7 @@ public final class SwarmRoutes {
         new ContainerViews(finder, engine, passThrough).addTo(router);
         new ClusterNetworksApi(gate).addTo(router);
         new ClusterImagesApi(local).addTo(router);
+        new BindFilesApi(local).addTo(router);
         new ImagesApi(engine, passThrough).addTo(router);
         new TicketsApi(gate, clock).addTo(router);
         new OperatorsApi(gate).addTo(router);

@@ -261,7 +261,6 @@ final class ContainerSpecJson {
                 shipment.text("ID"),
                 shipment.text("Project"),
                 shipment.text("Checkout"),
-                shipment.text("Fingerprint"),
                 shipment.number("Sequence"),
                 shipment.texts("Untracked"));
     }
@@ -282,7 +281,6 @@ final class ContainerSpecJson {
                             members.text("ID", shipment.id());
                             members.text("Project", shipment.project());
                             members.text("Checkout", shipment.checkout());
-                            members.textIfAny("Fingerprint", shipment.fingerprint());
                             members.number("Sequence", shipment.sequence());
                             members.textsIfAny("Untracked", shipment.untracked());
                         });

@@ -57,8 +57,8 @@ expect '7 data.tar kept one' 'compose run --rm -T -v data:/other -v ./exchange:/
     sh -c "tar -C /other -cf /exchange/data.tar sub; rm /exchange/obsolete; exit 7"; echo $?; ls exchange; tar -xOf exchange/data.tar'
 expect 'one finished' 'compose run --rm -T -v ./shared:/backup -v ./tree:/tree:ro -v ./result:/input once \
     sh -c "cat /tree/link /input >/backup/dump"; cat shared/dump'
-# A restore script must never read the earlier dump. Compose reads the new one, and belt refuses.
-expect 0 'echo other >shared/dump; compose run --rm -T -v ./shared:/backup once cat /backup/dump | grep -c finished'
+# A restore script reads the dump that the user has replaced.
+expect other 'echo other >shared/dump; compose run --rm -T -v ./shared:/backup once cat /backup/dump'
 expect 'named 1' 'compose run -T --name named -p 8029:80 app echo named; compose run -T --name named app true; echo $?'
 
 expect default 'compose build --no-cache >&2 && compose up -d app >&2 && compose exec -T app cat /word'

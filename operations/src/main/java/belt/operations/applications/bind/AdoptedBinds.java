@@ -50,7 +50,8 @@ public record AdoptedBinds(List<Bind> binds) {
                 populated,
                 state.nodePaths(),
                 statuses,
-                state.hasImage());
+                state.hasImage(),
+                state.stored());
     }
 
     /// A read-only file that the checkout has is shipped. A nested path shares its parent's volume, unless it is data among code.

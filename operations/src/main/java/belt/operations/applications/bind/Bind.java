@@ -2,6 +2,7 @@ package belt.operations.applications.bind;
 
 import belt.core.BeltException;
 import belt.model.Mount;
+import belt.operations.applications.image.DigestCache;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param declared the kind that the file states; null if none
 /// @param excluded absolute paths inside the source that are not shipped
 /// @param secrets the source files of the project's secrets
+/// @param digests null to read every file
 public record Bind(
         String service,
         String place,
@@ -23,7 +25,8 @@ public record Bind(
         boolean local,
         @Nullable BindKind declared,
         List<Path> excluded,
-        List<Path> secrets) {
+        List<Path> secrets,
+        @Nullable DigestCache digests) {
     public Bind(
             String service,
             String place,
@@ -31,7 +34,7 @@ public record Bind(
             Path project,
             boolean local,
             @Nullable BindKind declared) {
-        this(service, place, mount, project, local, declared, List.of(), List.of());
+        this(service, place, mount, project, local, declared, List.of(), List.of(), null);
     }
 
     /// The name of the claim that keeps a stack's services on the node that has this absolute path.

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Tells the operator about files that both the project and a container have changed. Only the nodes know them, once tasks have started.
 public final class BindConflicts {
@@ -83,10 +84,12 @@ public final class BindConflicts {
     /// Refuses to give a command another version of a file than the one that its command line names.
     ///
     /// @param kept the result of {@link #report}
-    public static void requireUpdated(Mount mount, List<Path> kept) {
+    /// @param named tests a path in the container
+    public static void requireUpdated(Mount mount, List<Path> kept, Predicate<Path> named) {
         Path root = Path.of(mount.source(), mount.volume() == null ? "" : mount.volume().subpath());
         for (Path file : kept) {
-            if (file.startsWith(root)) {
+            if (file.startsWith(root)
+                    && named.test(Path.of(mount.target()).resolve(root.relativize(file)))) {
                 throw new BeltException.OperationFailed(
                         BindProblem.CONFLICT,
                         "the command was not run, because "

@@ -38,7 +38,8 @@ public record BindState(
         Set<String> populated,
         Set<String> nodePaths,
         Map<String, BindStatus> statuses,
-        Predicate<String> hasImage) {
+        Predicate<String> hasImage,
+        StoredVersions stored) {
     public static final BindState EMPTY = new BindState(Map.of(), Set.of(), Set.of(), Set.of());
 
     BindState(
@@ -46,7 +47,7 @@ public record BindState(
             Set<String> volumes,
             Set<String> populated,
             Set<String> nodePaths) {
-        this(services, volumes, populated, nodePaths, Map.of(), _ -> true);
+        this(services, volumes, populated, nodePaths, Map.of(), _ -> true, StoredVersions.NONE);
     }
 
     public static BindState read(
@@ -97,7 +98,8 @@ public record BindState(
                     }
                     return image.isEmpty()
                             || digests.contains(image.substring(image.indexOf('@') + 1));
-                });
+                },
+                new ManagerVersions(manager));
     }
 
     private static boolean isRejected(TaskSamples samples, ServiceSummary service) {
@@ -183,5 +185,14 @@ public record BindState(
         return services.values().stream()
                 .flatMap(spec -> spec.container().projectMounts().stream())
                 .filter(each -> each.source().equals(volume));
+    }
+
+    boolean exists(String volume) {
+        return populated.contains(volume) || findDeployed(volume).isPresent();
+    }
+
+    /// Newer nodes report a status for each volume that they have filled.
+    boolean isOnOlderNode(String volume) {
+        return populated.contains(volume) && findStatus(volume).isEmpty();
     }
 }

@@ -17,7 +17,7 @@ public record BindVolume(String stack, BindKind kind, Path path) {
             Pattern.compile("(files|data|host)-((?:[A-Za-z0-9.-]|__|_(?!00)[0-9A-F]{2})+)");
 
     /// Parses the name of any project's volume.
-    static Optional<BindVolume> find(String name) {
+    public static Optional<BindVolume> find(String name) {
         int end = name.indexOf(ProjectMount.VOLUME_INFIX);
         return end < 0 ? Optional.empty() : find(name.substring(0, end), name);
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Inspects the sources of binds on the operator's machine. A path that cannot be read has none of these properties.
-final class LocalFiles {
+public final class LocalFiles {
     static final int DIRECTORY_MODE = 0755;
 
     private LocalFiles() {}
@@ -67,7 +67,7 @@ final class LocalFiles {
     }
 
     /// See {@link Shipment#checkout}. Inode numbers are reused, so the creation time is part of it. Without creation times, the path is.
-    static String identify(Path project) {
+    public static String identify(Path project) {
         try {
             String created =
                     hasCreationTimes(project)

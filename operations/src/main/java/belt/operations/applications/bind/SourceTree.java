@@ -2,22 +2,22 @@ package belt.operations.applications.bind;
 
 import belt.core.BeltException;
 import belt.core.FileFailure;
-import belt.core.Sha256;
 import belt.core.tar.TarEntry;
 import belt.model.ProjectMount;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,7 +36,7 @@ final class SourceTree {
         SEEDED
     }
 
-    /// A smaller source is always compared by content.
+    /// A smaller source is uploaded as a whole.
     private static final long LARGE_BYTES = 16 << 20;
 
     private final Bind bind;
@@ -48,8 +48,7 @@ final class SourceTree {
     private final Set<Path> mountPoints = new HashSet<>();
     private final Function<Path, Treatment> treatment;
     private final Set<Path> seeds = new TreeSet<>();
-    private final MessageDigest metadata = Sha256.algorithm();
-    private final String fingerprint;
+    private final Map<Path, Object> changeTimes = new HashMap<>();
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
@@ -71,26 +70,44 @@ final class SourceTree {
             visit(root);
         }
         covered.stream().filter(path -> path.startsWith(root)).forEach(this::addMountPoint);
-        fingerprint = computeFingerprint();
     }
 
-    /// Changes whenever a file outside the seeds may have changed. Empty for a small source.
-    String fingerprint() {
-        return fingerprint;
+    boolean isLarge() {
+        return sizeBytes() >= LARGE_BYTES;
     }
 
-    private String computeFingerprint() {
-        if (entries.values().stream().mapToLong(TarEntry::sizeBytes).sum() < LARGE_BYTES) {
-            return "";
+    long sizeBytes() {
+        return entries.values().stream().mapToLong(TarEntry::sizeBytes).sum();
+    }
+
+    /// Copies the content that a file had when it was listed.
+    void copy(Path file, OutputStream out) throws IOException {
+        try (InputStream in = open(file)) {
+            in.transferTo(out);
         }
-        entries.forEach(this::addMetadata);
-        return HexFormat.of().formatHex(metadata.digest());
+        if (!Files.getAttribute(file, "unix:ctime").equals(changeTimes.get(file))) {
+            throw changed(file);
+        }
     }
 
-    private void addMetadata(Path path, Object value) {
-        if (!isInSeed(path)) {
-            metadata.update((value + "\0").getBytes(StandardCharsets.UTF_8));
+    InputStream open(Path file) {
+        long sizeBytes = Objects.requireNonNull(entries.get(file)).sizeBytes();
+        if (sizeBytes == 0) {
+            return InputStream.nullInputStream();
         }
+        try {
+            if (Files.size(file) != sizeBytes) {
+                throw changed(file);
+            }
+            return Files.newInputStream(file);
+        } catch (IOException e) {
+            throw bind.invalid(
+                    BindProblem.UNREADABLE, file, "cannot be read: " + FileFailure.reason(e));
+        }
+    }
+
+    BeltException changed(Path path) {
+        return bind.invalid(BindProblem.UNREADABLE, path, "has changed since the plan was made");
     }
 
     /// By local path, parents first.
@@ -121,9 +138,7 @@ final class SourceTree {
             Path real = path.equals(root) ? resolveRoot() : path;
             Map<String, Object> stat =
                     Files.readAttributes(
-                            real,
-                            "unix:mode,uid,gid,size,ino,ctime,lastModifiedTime",
-                            LinkOption.NOFOLLOW_LINKS);
+                            real, "unix:mode,uid,gid,size,ctime", LinkOption.NOFOLLOW_LINKS);
             int mode = (int) stat.getOrDefault("mode", 0);
             TarEntry.Type type =
                     switch (mode & 0170000) {
@@ -153,7 +168,7 @@ final class SourceTree {
                             (int) stat.getOrDefault("uid", 0),
                             (int) stat.getOrDefault("gid", 0)));
             if (type == TarEntry.Type.FILE) {
-                addMetadata(path, new TreeMap<>(stat));
+                changeTimes.put(path, stat.getOrDefault("ctime", ""));
             } else if (type == TarEntry.Type.DIRECTORY) {
                 try (Stream<Path> children = Files.list(path)) {
                     children.filter(child -> !covered.contains(child))
@@ -236,6 +251,11 @@ final class SourceTree {
                             Instant.EPOCH,
                             ""));
         }
+    }
+
+    /// The local path of an entry.
+    Path locate(String name) {
+        return root.resolve(Path.of(ProjectMount.CONTENT).relativize(Path.of(name)));
     }
 
     private String name(Path path) {

@@ -1,26 +1,22 @@
 package belt.operations.applications.bind;
 
-import belt.model.ProjectMount;
-import belt.model.ServiceSpec;
-import belt.model.Shipment;
-import belt.operations.workspace.invocation.Risks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The files of a read-only bind that Git does not track. Another checkout can lack them although nobody has deleted them.
-public final class UntrackedFiles {
+/// The files of a bind that Git does not track. Another checkout can lack them although nobody has deleted them.
+final class UntrackedFiles {
     /// The names are stored in the service's spec.
-    private static final int MAX_RECORDED = 100;
+    static final int MAX_RECORDED = 100;
 
     private UntrackedFiles() {}
 
@@ -50,62 +46,58 @@ public final class UntrackedFiles {
     }
 
     /// Empty outside a repository, and if Git is not installed.
-    private static Set<String> tracked(Path directory) {
+    static Set<String> tracked(Path directory) {
+        return git(directory, List.of(), "ls-files", "-z", "--recurse-submodules");
+    }
+
+    /// The names that match Git's ignore rules. They need not exist, so the name of a directory must end with a slash.
+    static Set<String> ignored(Path directory, List<String> names) {
+        // The prefix keeps Git from reading a leading colon as part of its own syntax.
+        return git(
+                        directory,
+                        names.stream().map("./"::concat).toList(),
+                        "check-ignore",
+                        "-z",
+                        "--no-index",
+                        "--stdin")
+                .stream()
+                .map(name -> name.substring(2))
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> git(Path directory, List<String> input, String... arguments) {
         var git =
                 new ProcessBuilder(
-                                "git",
-                                "-c",
-                                "core.fsmonitor=",
-                                "ls-files",
-                                "-z",
-                                "--recurse-submodules")
+                                Stream.concat(
+                                                Stream.of("git", "-c", "core.fsmonitor="),
+                                                Stream.of(arguments))
+                                        .toList())
                         .directory(directory.toFile())
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         // Git sets these for hooks, relative to another directory.
         git.environment().keySet().removeAll(Set.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"));
-        try (InputStream names = git.start().getInputStream()) {
-            return Set.copyOf(
-                    List.of(new String(names.readAllBytes(), StandardCharsets.UTF_8).split("\0")));
+        try {
+            Process process = git.start();
+            Thread.ofVirtual().name("git-input").start(() -> send(input, process));
+            try (InputStream names = process.getInputStream()) {
+                return Stream.of(
+                                new String(names.readAllBytes(), StandardCharsets.UTF_8)
+                                        .split("\0"))
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.toSet());
+            }
         } catch (IOException _) {
             return Set.of();
         }
     }
 
-    /// Describes the files that an update takes from a service only because this checkout lacks them.
-    public static Optional<String> findLoss(Bind bind, ServiceSpec before, ServiceSpec after) {
-        ProjectMount old = findMount(bind, before).orElse(null);
-        ProjectMount next = findMount(bind, after).orElse(null);
-        if (old == null
-                || next == null
-                || old.image().equals(next.image())
-                || bind.declared() == BindKind.FILES) {
-            return Optional.empty();
+    private static void send(List<String> names, Process git) {
+        try (OutputStream out = git.getOutputStream()) {
+            for (String name : names) {
+                out.write((name + "\0").getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException _) {
+            // Git exits early outside a repository.
         }
-        Shipment from = old.shipment();
-        // A CI job clones to the same path and generates its untracked files again.
-        boolean rebuilt = old.origin().equals(next.origin()) && next.shipment() != null;
-        if (from == null
-                || rebuilt
-                || from.checkout().equals(LocalFiles.identify(bind.project()))) {
-            return Optional.empty();
-        }
-        List<String> lost =
-                from.untracked().stream()
-                        .map(bind.source()::resolve)
-                        .filter(file -> !Files.exists(file, LinkOption.NOFOLLOW_LINKS))
-                        .filter(file -> bind.excluded().stream().noneMatch(file::startsWith))
-                        .map(bind::relative)
-                        .toList();
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "%s will lose files that were deployed from %s and are neither in Git nor in this checkout: %s"
-                                .formatted(after.name(), old.origin(), Risks.named(lost)));
-    }
-
-    private static Optional<ProjectMount> findMount(Bind bind, ServiceSpec spec) {
-        return spec.container().projectMounts().stream()
-                .filter(each -> each.source().equals(bind.relative(bind.source())))
-                .findFirst();
     }
 }

@@ -86,4 +86,14 @@ final class VolumeLayout {
                 .filter(root -> root.startsWith(path) && !root.equals(path))
                 .toList();
     }
+
+    /// The sources in a volume whose mounts declare this kind.
+    List<Path> declaredIn(List<Bind> binds, Path root, BindKind kind) {
+        return binds.stream().collect(Collectors.groupingBy(Bind::source)).entrySet().stream()
+                .filter(each -> findDeclared(each.getValue()).equals(Optional.of(kind)))
+                .map(Map.Entry::getKey)
+                .filter(source -> findEnclosing(source).equals(Optional.of(root)))
+                .sorted()
+                .toList();
+    }
 }

@@ -6,6 +6,7 @@ import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.bind.BindKind;
+import belt.operations.applications.image.DigestCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,7 +45,7 @@ record BindConverter(Compose compose) {
         return paths;
     }
 
-    List<Bind> convert(String key, JsonObject service, ServiceSpec spec) {
+    List<Bind> convert(String key, JsonObject service, ServiceSpec spec, DigestCache digests) {
         var kinds = new HashMap<String, BindKind>();
         service.objects("volumes").stream()
                 .filter(given -> given.has(ExtensionKeys.KEY, "bind"))
@@ -82,7 +83,8 @@ record BindConverter(Compose compose) {
                                 local,
                                 declared,
                                 excluded(service, mount),
-                                secretFiles()));
+                                secretFiles(),
+                                digests));
             }
         }
         return binds;

@@ -34,6 +34,7 @@ import java.util.function.Predicate;
 /// Converts merged compose files to a {@link StackSpec}. The files' untyped tree ends here.
 public final class ProjectConverter {
     private final Compose compose;
+    private final DigestCache cache;
     private final Namespace names;
     private final ProjectBuilds sources;
     private final Map<String, ServiceSpec> services = new LinkedHashMap<>();
@@ -51,7 +52,7 @@ public final class ProjectConverter {
     private ProjectConverter(String stack, Compose compose, Environment environment) {
         this.compose = compose;
         this.names = new Namespace(stack, compose);
-        var cache =
+        this.cache =
                 new DigestCache(
                         environment.xdg("XDG_CACHE_HOME", ".cache").resolve("digests"),
                         environment.clock());
@@ -128,7 +129,8 @@ public final class ProjectConverter {
                                         each.getKey(),
                                         each.getValue(),
                                         Objects.requireNonNull(
-                                                services.get(names.service(each.getKey()))))
+                                                services.get(names.service(each.getKey()))),
+                                        cache)
                                 .stream())
                 .toList();
     }

@@ -46,7 +46,10 @@ public record RunOverrides(Compose compose, String service, Environment environm
                 if (!path.startsWith(compose.directory()) && !isWrittenByProject(path)) {
                     mount.put("files", ExtensionKeys.KEY, "bind");
                 }
-                local = attached && !mount.flag("read_only") ? findLocal(path, target) : local;
+                local =
+                        attached && !mount.flag("read_only")
+                                ? Optional.of(localMount(path, target))
+                                : local;
             }
         } else if (!source.isEmpty() && !compose.keys("volumes").contains(source)) {
             var names = new Namespace(compose.name(), compose);
@@ -76,11 +79,9 @@ public record RunOverrides(Compose compose, String service, Environment environm
     }
 
     /// The current content of a directory that services write to is on the node, so a copy of the local one must not replace it.
-    private Optional<RunMount> findLocal(Path path, String target) {
+    private RunMount localMount(Path path, String target) {
         boolean temporary = !Files.isRegularFile(path) && !isWrittenByProject(path);
-        return temporary || Files.exists(path)
-                ? Optional.of(new RunMount(path, target, temporary))
-                : Optional.empty();
+        return new RunMount(path, target, temporary);
     }
 
     private boolean isWrittenByProject(Path path) {

@@ -14,8 +14,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /// A local path that `compose run --volume` mounts. The command's changes are copied back when it exits. Used once.
 public final class RunMount {
@@ -23,9 +21,9 @@ public final class RunMount {
     private final Path target;
     private final boolean temporary;
     private final Map<String, TarEntry> sent = new LinkedHashMap<>();
-    private final Set<String> leftOnNode = new TreeSet<>();
 
-    /// @param temporary whether the container gets a copy of the directory in a volume of its own; otherwise it is deployed as a bind mount
+    /// @param temporary whether the container gets a copy of the directory in a volume of its own; otherwise it is deployed as a bind mount,
+    ///     whose changes {@link BindOutput} copies
     public RunMount(Path source, String target, boolean temporary) {
         this.source = source;
         this.target = Path.of(target).normalize();
@@ -83,17 +81,17 @@ public final class RunMount {
 
     /// Applies the changes of a container that has exited.
     public void download(ContainerFiles container, TaskSummary task) {
-        try (InputStream archive =
-                container.read(Files.isDirectory(source) ? target + "/." : target())) {
+        if (!temporary) {
+            return;
+        }
+        try (InputStream archive = container.read(target + "/.")) {
             var local = new LocalTree(source.toRealPath(), List.of());
             var extraction =
                     new Extraction(
                             local.root(),
                             entry ->
                                     includes(task, entry.name())
-                                            && (temporary
-                                                    ? !entry.equals(sent.remove(entry.name()))
-                                                    : isOutput(task, entry)));
+                                            && !entry.equals(sent.remove(entry.name())));
             extraction.run(archive);
             for (TarEntry removed : List.copyOf(sent.values()).reversed()) {
                 try {
@@ -109,23 +107,5 @@ public final class RunMount {
         } catch (IOException e) {
             throw ContainerCopy.failed(target, e);
         }
-    }
-
-    /// Services may be writing to the same directory, so their subdirectories stay on the node.
-    private boolean isOutput(TaskSummary task, TarEntry entry) {
-        if (!entry.isFile()
-                || entry.modified().getEpochSecond() < task.createdAt().getEpochSecond()) {
-            return false;
-        }
-        int slash = entry.name().indexOf('/');
-        if (slash >= 0) {
-            leftOnNode.add(target.resolve(entry.name().substring(0, slash)).toString());
-        }
-        return slash < 0;
-    }
-
-    /// The container's directories with changes that {@link #download} did not copy.
-    public List<String> leftOnNode() {
-        return List.copyOf(leftOnNode);
     }
 }

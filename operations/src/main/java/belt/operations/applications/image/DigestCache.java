@@ -9,6 +9,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /// Remembers the digests of large files, so that a deployment reads only those that have changed. An entry is valid while the file has the
@@ -24,7 +26,7 @@ public final class DigestCache {
     private static final int NAME_DIGITS = 3;
 
     /// Reads a file and returns its digest.
-    interface Hasher {
+    public interface Hasher {
         String hash() throws IOException;
     }
 
@@ -37,19 +39,38 @@ public final class DigestCache {
     }
 
     String digest(Path file, Hasher hasher) throws IOException {
+        return cached(List.of(file), NAME_DIGITS, 1, hasher);
+    }
+
+    /// Several digests that depend on a group of files, without separators. Groups have 65,536 entries of their own.
+    public String digests(List<Path> files, int count, Hasher hasher) throws IOException {
+        return cached(files, NAME_DIGITS + 1, count, hasher);
+    }
+
+    private String cached(List<Path> files, int nameDigits, int count, Hasher hasher)
+            throws IOException {
         Instant now = clock.instant();
-        var attributes =
-                new TreeMap<>(
-                        Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime"));
-        String key = Sha256.ofText(file + "\0" + attributes);
-        Path entry = directory.resolve(Sha256.ofText(file.toString()).substring(0, NAME_DIGITS));
+        var text = new StringJoiner("\0");
+        boolean settled = true;
+        for (Path file : files) {
+            var attributes =
+                    new TreeMap<>(
+                            Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime"));
+            text.add(file + "\0" + attributes);
+            settled &=
+                    attributes.get("ctime") instanceof FileTime changed
+                            && changed.toInstant().plus(MINIMUM_AGE).isBefore(now);
+        }
+        String key = Sha256.ofText(text.toString());
+        Path entry =
+                directory.resolve(
+                        Sha256.ofText(files.getFirst().toString()).substring(0, nameDigits));
         String stored = read(entry);
-        if (stored.matches(key + "[0-9a-f]{64}")) {
+        if (stored.matches(key + "[0-9a-f]{" + 64 * count + "}")) {
             return stored.substring(key.length());
         }
         String digest = hasher.hash();
-        if (attributes.get("ctime") instanceof FileTime changed
-                && changed.toInstant().plus(MINIMUM_AGE).isBefore(now)) {
+        if (settled) {
             write(entry, key + digest);
         }
         return digest;

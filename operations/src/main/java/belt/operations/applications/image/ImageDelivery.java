@@ -13,6 +13,8 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Brings images into the cluster. Each ends on a manager under its name, so that every node can fetch it.
@@ -50,6 +52,18 @@ public record ImageDelivery(Apis apis, StopRequest stop, Polling polling) {
                                                                 archive.writeTo(
                                                                         cancellation().watch(out)),
                                                         _ -> cancellation().check()))));
+    }
+
+    /// Stores an image without uploading the layers that the manager has.
+    ///
+    /// @param archive gives an archive with the missing ones among `layers`
+    public ClusterImage push(
+            ClusterImage name, List<String> layers, Function<Set<String>, Upload> archive)
+            throws InterruptedException {
+        return push(
+                name,
+                archive.apply(
+                        layers.isEmpty() ? Set.of() : manager().binds().missingLayers(layers)));
     }
 
     /// Has one node pull an image for all.

@@ -12,8 +12,6 @@ import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
-import belt.operations.applications.bind.Bind;
-import belt.operations.applications.bind.UntrackedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,9 +44,7 @@ final class DataChanges {
 
     /// @param imageVolumes the volumes of the inspected images, by service; other images are assumed to have the same ones as before
     void confirm(ClusterClient manager, StackPlan plan, Map<String, List<String>> imageVolumes) {
-        if (!predecessors.containsKey(plan.stack())) {
-            confirmLostFiles(plan);
-        }
+
         Map<String, ServiceSpec> last =
                 predecessors.computeIfAbsent(plan.stack(), _ -> findPredecessors(manager, plan));
         var changes = new ArrayList<DataChange>();
@@ -80,28 +75,6 @@ final class DataChanges {
         if (!changes.isEmpty()) {
             consent.accept(
                     changes.stream().map(DataChange::text).collect(Collectors.joining("; ")));
-        }
-    }
-
-    private void confirmLostFiles(StackPlan plan) {
-        var losses = new TreeSet<String>();
-        for (StackStep step : plan.steps()) {
-            if (step instanceof ReleaseStep.RecordRelease release) {
-                for (Bind bind : release.stack().source().binds()) {
-                    ReleaseState.find(plan.services(), bind.service())
-                            .flatMap(after ->
-                                    ReleaseState.find(
-                                                    release.seen().history().stream()
-                                                            .flatMap(Release::specs),
-                                                    bind.service())
-                                            .flatMap(before ->
-                                                    UntrackedFiles.findLoss(bind, before, after)))
-                            .ifPresent(losses::add);
-                }
-            }
-        }
-        if (!losses.isEmpty()) {
-            consent.accept(String.join("; ", losses));
         }
     }
 

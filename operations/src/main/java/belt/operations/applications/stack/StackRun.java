@@ -151,7 +151,8 @@ public final class StackRun {
     }
 
     void ship(BindImage files) throws InterruptedException {
-        delivery.push(files.image(), files::writeTo);
+        delivery.push(
+                files.image(), files.packDigests(), missing -> out -> files.writeTo(out, missing));
     }
 
     void resolveImages(StackSpec stack) throws InterruptedException {

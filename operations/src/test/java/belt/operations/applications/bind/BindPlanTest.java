@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.core.Sha256;
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarInput;
+import belt.core.testkit.Needs;
 import belt.model.BindStatus;
 import belt.model.Dialect;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.Shipment;
+import belt.model.image.FileIndex;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,7 +88,7 @@ class BindPlanTest {
 
     private static List<TarEntry> entries(BindPlan plan) throws IOException {
         var out = new ByteArrayOutputStream();
-        Objects.requireNonNull(plan.sources().getFirst().content()).writeTo(out);
+        Objects.requireNonNull(plan.sources().getFirst().content()).writeTo(out, Set.of());
         var image = new TarInput(new ByteArrayInputStream(out.toByteArray()));
         image.next();
         image.next();
@@ -289,7 +293,8 @@ class BindPlanTest {
                         statuses.keySet(),
                         Set.of(),
                         statuses,
-                        _ -> true);
+                        _ -> true,
+                        StoredVersions.NONE);
     }
 
     @ParameterizedTest
@@ -387,7 +392,8 @@ class BindPlanTest {
                         Set.of(),
                         Set.of(),
                         Map.of(),
-                        _ -> false);
+                        _ -> false,
+                        StoredVersions.NONE);
         checkOut("shop", 0, 022);
 
         assertThat(entries(plan("./html:/www:ro"))).isNotEmpty();
@@ -500,24 +506,30 @@ class BindPlanTest {
                         state.populated(),
                         Set.of(),
                         state.statuses(),
-                        _ -> true);
+                        _ -> true,
+                        StoredVersions.NONE);
 
         assertThat(composePlan("shop", "./conf:/conf:ro").services()).isEqualTo(shop.services());
     }
 
     @Test
-    void aLargeSourceIsReadAgainOnlyAfterAChange() throws IOException {
+    void anEditOfALargeSourceUploadsOnlyItsPack() throws IOException {
         write("data/large", "x".repeat(16 << 20));
         Path small = write("data/small", "1");
         FileTime modified = Files.getLastModifiedTime(small);
         BindPlan first = plan("./data:/a");
         deployed(first, true);
-        BindPlan second = plan("./data:/a");
-        assertThat(second.services()).isEqualTo(first.services());
-        assertThat(second.sources().getFirst().content()).isNull();
-
+        assertThat(plan("./data:/a").services()).isEqualTo(first.services());
         Files.setLastModifiedTime(write("data/small", "2"), modified);
-        assertThat(plan("./data:/a").services()).isNotEqualTo(first.services());
+        BindImage edited = Objects.requireNonNull(plan("./data:/a").sources().getFirst().content());
+        var missing = new HashSet<>(edited.packDigests());
+        Objects.requireNonNull(first.sources().getFirst().content())
+                .packDigests()
+                .forEach(missing::remove);
+        var upload = new ByteArrayOutputStream();
+        edited.writeTo(upload, missing);
+        assertThat(missing).hasSize(1);
+        assertThat(upload.size()).isLessThan(10_000);
     }
 
     @Test
@@ -537,5 +549,71 @@ class BindPlanTest {
         assertThat(shipped(plan))
                 .extracting(mount -> mount.source() + " " + mount.seedOnly())
                 .containsExactly("shop_bind-files-app false", "shop_bind-data-data true");
+    }
+
+    @Test
+    void theCopiedOutputOfACommandIsAChangeOnlyOnceItIsEdited() throws IOException {
+        BindPlan first = plan("./backups:/a");
+        write("backups/day/dump", "rows");
+        var copy =
+                new BindStatus.Copy(
+                        "content/day/dump", Sha256.ofText("rows"), LocalFiles.identify(project));
+        var statuses =
+                Map.of(
+                        "shop_bind-data-backups",
+                        new BindStatus(false, false, false, List.of(), List.of(copy)));
+        state =
+                new BindState(
+                        first.services(),
+                        statuses.keySet(),
+                        statuses.keySet(),
+                        Set.of(),
+                        statuses,
+                        _ -> true,
+                        StoredVersions.NONE);
+        assertThat(plan("./backups:/a").services()).isEqualTo(first.services());
+        write("backups/day/dump", "edited");
+        assertThat(plan("./backups:/a").services()).isNotEqualTo(first.services());
+    }
+
+    @Test
+    void cleaningTheCheckoutKeepsTheIgnoredFilesOfAWritableMount() throws Exception {
+        Needs.program("git", "git");
+        assertThat(
+                        new ProcessBuilder("git", "init", "-q")
+                                .directory(project.toFile())
+                                .start()
+                                .waitFor())
+                .isZero();
+        write(".gitignore", "uploads/");
+        write("app/uploads/2026/photo", "x");
+        Path code = write("app/code", "x");
+        BindPlan first = plan("./app:/app");
+        FileIndex index = Objects.requireNonNull(first.sources().getFirst().content()).index();
+        deployed(first, true);
+        state =
+                new BindState(
+                        state.services(),
+                        state.volumes(),
+                        state.populated(),
+                        Set.of(),
+                        state.statuses(),
+                        _ -> true,
+                        new StoredVersions() {
+                            @Override
+                            public Optional<FileIndex> findIndex(String image) {
+                                return Optional.of(index);
+                            }
+                        });
+        Files.move(project.resolve("app/uploads"), temporary.resolve("trash"));
+        assertThat(plan("./app:/app").services()).isEqualTo(first.services());
+        Files.delete(code);
+        assertThat(
+                        Objects.requireNonNull(plan("./app:/app").sources().getFirst().content())
+                                .index()
+                                .entries())
+                .extracting(FileIndex.Entry::name)
+                .contains("content/uploads/2026/photo")
+                .doesNotContain("content/code");
     }
 }

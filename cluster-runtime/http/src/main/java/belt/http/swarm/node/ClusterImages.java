@@ -53,4 +53,6 @@ public interface ClusterImages {
     /// @param pull whether to pull the image from its registry if the node lacks it
     List<String> volumes(String reference, boolean pull, @Nullable Secret login)
             throws InterruptedException;
+
+    BindFiles bindFiles();
 }

@@ -1,0 +1,223 @@
+package belt.operations.applications.copy;
+
+import belt.client.ClusterClient;
+import belt.client.ContainerFiles;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Sha256;
+import belt.model.BindStatus;
+import belt.model.Mount;
+import belt.model.ProjectMount;
+import belt.model.WrittenFiles;
+import belt.operations.applications.bind.BindVolume;
+import belt.operations.applications.bind.LocalFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The files that a command has written to the project's bind mounts.
+///
+/// @param node the node of the task
+public record BindOutput(ClusterClient node, TaskSummary task, List<String> command) {
+    /// With more files, one archive of the whole mount is faster than a request for each.
+    private static final int MAX_SINGLE_DOWNLOADS = 100;
+
+    /// Longer than any command, so that the container's creation is the limit.
+    private static final Duration LIFETIME = Duration.ofDays(3650);
+
+    /// Allows for the time that a request takes.
+    private static final Duration MARGIN = Duration.ofSeconds(2);
+
+    /// @param plannedAt a local file that was modified later is not replaced
+    /// @param explicit the targets of the mounts that `--volume` added
+    /// @param conflicts the files whose local version the volume lacks, each starting with the volume's name
+    public record Destination(
+            Path project, Instant plannedAt, List<String> explicit, List<Path> conflicts) {}
+
+    /// The recently written files in the mounts that the command line names, as paths in the container.
+    public List<String> findNamed(Duration elapsed) {
+        return mounts().filter(mount -> OutputSelection.names(command, Path.of(mount.target())))
+                .flatMap(mount ->
+                        written(mount, elapsed.plus(MARGIN)).stream()
+                                .flatMap(files -> files.entries().stream())
+                                .filter(file -> file.created() && !file.journaled())
+                                .map(file -> Path.of(mount.target(), file.name()).toString()))
+                .toList();
+    }
+
+    /// Copies the output of a container that has exited to the checkout.
+    ///
+    /// @return the paths in the container with changes that were not copied
+    public List<String> download(Destination destination, ClusterClient manager) {
+        var copied = new HashSet<Path>();
+        var left = new TreeMap<Path, String>();
+        for (Mount mount : mounts().toList()) {
+            Path source =
+                    destination
+                            .project()
+                            .resolve(BindVolume.find(mount.source()).orElseThrow().path())
+                            .resolve(Path.of(ProjectMount.CONTENT).relativize(inVolume(mount, "")))
+                            .normalize();
+            WrittenFiles written = written(mount, LIFETIME).orElse(null);
+            if (written == null) {
+                left.put(source, mount.target());
+                continue;
+            }
+            var selection =
+                    new OutputSelection(
+                            mount.target(),
+                            destination.explicit().contains(Path.of(mount.target()).toString()),
+                            command);
+            var wanted = new ArrayList<WrittenFiles.Entry>();
+            try {
+                for (WrittenFiles.Entry file : written.entries()) {
+                    Path local = source.resolve(file.name());
+                    if (!isReachable(mount, file.name()) || copied.contains(local)) {
+                        continue;
+                    }
+                    Path stored = inVolume(mount, file.name());
+                    boolean exists = Files.exists(local, LinkOption.NOFOLLOW_LINKS);
+                    boolean edited =
+                            exists
+                                    && (Files.getLastModifiedTime(local, LinkOption.NOFOLLOW_LINKS)
+                                                    .toInstant()
+                                                    .isAfter(destination.plannedAt())
+                                            || destination.conflicts().stream()
+                                                    .anyMatch(
+                                                            Path.of(mount.source()).resolve(stored)
+                                                                    ::startsWith));
+                    if (!edited
+                            && (selection.explicit() || canCreate(local))
+                            && selection.includes(
+                                    file, written.shared(), isData(mount, stored), exists)) {
+                        wanted.add(file);
+                        copied.add(local);
+                    } else {
+                        left.put(local, Path.of(mount.target(), file.name()).toString());
+                    }
+                }
+                if (!wanted.isEmpty()) {
+                    copy(mount, source, wanted, LocalFiles.identify(destination.project()));
+                }
+            } catch (IOException e) {
+                throw ContainerCopy.failed(mount.target(), e);
+            }
+        }
+        if (!copied.isEmpty()) {
+            // The next plan needs a report that includes the copies.
+            manager.volumes().survey(List.of(task.nodeId()));
+        }
+        left.keySet().removeAll(copied);
+        return List.copyOf(left.values());
+    }
+
+    private void copy(Mount mount, Path source, List<WrittenFiles.Entry> files, String checkout)
+            throws IOException {
+        Path root = Files.exists(source) ? source.toRealPath() : source;
+        Set<String> names =
+                files.stream().map(WrittenFiles.Entry::name).collect(Collectors.toSet());
+        var received = new HashSet<String>();
+        var all =
+                new Extraction(
+                        root,
+                        entry ->
+                                entry.isFile()
+                                        && names.contains(entry.name())
+                                        && received.add(entry.name()));
+        for (String name : names) {
+            Files.createDirectories(all.resolve(name).resolveSibling(""));
+        }
+        ContainerFiles container = node.containerFiles(task.containerId());
+        if (names.size() > MAX_SINGLE_DOWNLOADS) {
+            try (InputStream archive = container.read(mount.target() + "/.")) {
+                all.run(archive);
+            }
+        }
+        var copies = new ArrayList<BindStatus.Copy>();
+        for (WrittenFiles.Entry file : files) {
+            String name = file.name();
+            if (!received.contains(name)) {
+                try (InputStream archive =
+                        container.read(Path.of(mount.target(), name).toString())) {
+                    new Extraction(
+                                    all.resolve(name),
+                                    entry ->
+                                            entry.isFile()
+                                                    && entry.name().isEmpty()
+                                                    && received.add(name))
+                            .run(archive);
+                } catch (BeltException.NotFound _) {
+                    // A service has removed its temporary file.
+                }
+            }
+            // A recorded database would count as unused, and a local edit could replace it.
+            if (received.contains(name) && !file.database()) {
+                copies.add(
+                        new BindStatus.Copy(
+                                inVolume(mount, name).toString(),
+                                Sha256.ofFile(all.resolve(name)),
+                                checkout));
+            }
+        }
+        node.binds().recordCopies(mount.source(), copies);
+    }
+
+    private static boolean canCreate(Path file) {
+        Path parent = file.getParent();
+        return parent != null
+                && (Files.exists(parent) ? Files.isWritable(parent) : canCreate(parent));
+    }
+
+    /// Excludes paths that other mounts cover, and those that a container must not write in a checkout.
+    private boolean isReachable(Mount mount, String name) {
+        Path target = Path.of(mount.target());
+        String padded = "/" + name.toLowerCase(Locale.ROOT) + "/";
+        return !name.startsWith("/")
+                && !padded.contains("/../")
+                && !padded.contains("/.git/")
+                && !LocalTree.isInWorkspace(name)
+                && task.spec().container().mounts().stream()
+                        .map(other -> Path.of(other.target()))
+                        .noneMatch(other ->
+                                !target.startsWith(other)
+                                        && target.resolve(name).startsWith(other));
+    }
+
+    private boolean isData(Mount mount, Path path) {
+        return task.spec().container().projectMounts().stream()
+                .filter(each -> each.source().equals(mount.source()))
+                .anyMatch(each ->
+                        each.seedOnly() || each.dataPaths().stream().anyMatch(path::startsWith));
+    }
+
+    private Stream<Mount> mounts() {
+        return task.spec().container().mounts().stream()
+                .filter(mount ->
+                        !mount.readOnly()
+                                && inVolume(mount, "").startsWith(ProjectMount.CONTENT)
+                                && BindVolume.find(mount.source()).isPresent());
+    }
+
+    private Optional<WrittenFiles> written(Mount mount, Duration age) {
+        return node.binds()
+                .findWritten(
+                        mount.source(), inVolume(mount, "").toString(), task.containerId(), age);
+    }
+
+    private static Path inVolume(Mount mount, String name) {
+        return Path.of(mount.volume() == null ? "" : mount.volume().subpath(), name);
+    }
+}
