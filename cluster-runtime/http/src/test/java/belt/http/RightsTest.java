@@ -184,12 +184,13 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                // networks, tasks, images, claims and logins belong to deployments; resources are
+                // networks, tasks, images, binds, claims and logins belong to deployments;
+                // resources are
                 // checked by kind, and relayed requests by the node that receives them
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|claims|resources|relay|services/.*/login)).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|resources|relay|services/.*/login)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
