@@ -90,6 +90,8 @@ public final class MessageCodec {
                     entry(63, VolumeMessage.BackupCall.class),
                     entry(64, VolumeMessage.BackupReply.class),
                     entry(65, SessionMessage.Warnings.class),
+                    entry(90, SessionMessage.Query.class),
+                    entry(91, SessionMessage.QueryReply.class),
                     entry(66, NetworkMessage.Subscribe.class),
                     entry(67, NetworkMessage.Subscribed.class));
 

@@ -131,4 +131,12 @@ public sealed interface SessionMessage extends Message {
             warnings = List.copyOf(warnings);
         }
     }
+
+    /// ↓ Asks the node for the response of its own API to a `GET` request.
+    ///
+    /// @param target the path and query string
+    record Query(long number, String target) implements SessionMessage {}
+
+    /// ↑ The response to a {@link Query}.
+    record QueryReply(long number, int status, String body) implements SessionMessage {}
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +113,17 @@ final class ApiRequests {
     /// Sends an update of version 0, which no object has. The manager validates it but never applies it, so a read-only client may send it.
     void probeUpdate(String objectPath, JsonObject body) {
         wire.ask("POST", objectPath + "/update?version=0", body.bytes());
+    }
+
+    /// The leader relays only requests that change nothing, so a read-only client may send this.
+    byte[] queryNodes(String queries, Duration timeout) {
+        return wire.ask(
+                        "POST",
+                        "/belt/v1/sessions/query?seconds=" + timeout.toSeconds(),
+                        queries.getBytes(StandardCharsets.UTF_8),
+                        "",
+                        Patience.of(Duration.ofSeconds(5), timeout.plusSeconds(30)))
+                .body();
     }
 
     byte[] put(String path, JsonObject body) {

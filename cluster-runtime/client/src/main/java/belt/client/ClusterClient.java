@@ -124,6 +124,14 @@ public final class ClusterClient implements AutoCloseable {
         return api.relay(nodeId, host);
     }
 
+    public <T> T ask(NodeQuery<T> query) {
+        return query.decode(api.getObject(query.target()));
+    }
+
+    public SessionClient sessions() {
+        return new SessionClient(api);
+    }
+
     public ProcessClient processes() {
         return new ProcessClient(api);
     }

@@ -93,7 +93,8 @@ public final class Fanout {
         }
     }
 
-    private static <T> Outcome<T> outcome(Job<T> job) throws InterruptedException {
+    /// Runs one job on the calling thread.
+    public static <T> Outcome<T> outcome(Job<T> job) throws InterruptedException {
         try {
             return new Outcome.Done<>(job.node(), job.work().call());
         } catch (BeltException e) {

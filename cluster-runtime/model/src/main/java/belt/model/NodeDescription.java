@@ -93,6 +93,9 @@ public record NodeDescription(
     /// As the leader, the node supports proxy settings, wildcard and h2c routes, HTTPS key rotation and lists of ids in `node.id`.
     public static final String PROXY_OPTIONS = "proxy-options";
 
+    /// The node answers diagnostic queries that the leader sends over its session.
+    public static final String QUERIES = "queries";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);

@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.output.Out;
 import belt.cli.output.PathMatrix;
 import belt.cli.output.View;
+import belt.core.NameRanges;
 import belt.core.Words;
 import belt.model.health.ClusterProblem;
 import belt.operations.diagnosis.doctor.Diagnosis;
@@ -16,6 +17,7 @@ import java.util.Map;
 /// What `belt doctor` prints: which nodes reach which, each cause, and the leader's problems.
 record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
     private static final int MAX_UNKNOWN = 8;
+    private static final int MAX_NAMES = 6;
 
     boolean healthy() {
         return diagnosis.healthy() && problems.isEmpty();
@@ -52,7 +54,12 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                 out.line("");
             }
             first = false;
-            out.line(String.join(", ", finding.nodes()) + ": " + finding.cause().problem());
+            out.line(
+                    (finding.nodes().size() > MAX_NAMES
+                                    ? NameRanges.of(finding.nodes())
+                                    : String.join(", ", finding.nodes()))
+                            + ": "
+                            + finding.cause().problem());
             finding.evidence().forEach(line -> out.line("  " + line));
             out.line("  fix: " + finding.command() + "  [" + finding.cause().id() + "]");
         }

@@ -40,6 +40,7 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
+import belt.model.RelayedQuery;
 import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -168,6 +169,18 @@ public final class DaemonControl implements ClusterControl {
     public Map<NodeId, NodeVolumes> surveyVolumes(Set<NodeId> asked) throws InterruptedException {
         Optional<LeaderRole> leader = role.leader();
         return leader.isEmpty() ? Map.of() : leader.get().volumes().ask(asked);
+    }
+
+    @Override
+    public Map<Integer, RelayedQuery.Reply> queryNodes(List<RelayedQuery> queries, Duration timeout)
+            throws InterruptedException {
+        Optional<LeaderRole> leader = role.leader();
+        return leader.isEmpty() ? Map.of() : leader.get().queries().ask(queries, timeout);
+    }
+
+    @Override
+    public boolean isDisconnected(NodeId node) {
+        return role.leader().filter(leader -> !leader.queries().isConnected(node)).isPresent();
     }
 
     @Override

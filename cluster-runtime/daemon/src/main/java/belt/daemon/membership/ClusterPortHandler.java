@@ -246,7 +246,9 @@ public final class ClusterPortHandler implements StreamListener {
             case TaskMessage.UsageReport report -> leader.surveys().received(link.nodeId(), report);
             case SessionMessage.Warnings(var warnings) ->
                     leader.health().reported(link.nodeId(), warnings);
-            case SessionMessage.Hello _ -> {
+            case SessionMessage.QueryReply reply -> leader.queries().received(link, reply);
+            case SessionMessage.Hello hello -> {
+                leader.queries().connected(link, hello.description().features());
                 leader.health().reported(link.nodeId(), List.of());
                 leader.surveys().connected(link);
                 leader.volumes().connected(link);
@@ -271,6 +273,7 @@ public final class ClusterPortHandler implements StreamListener {
             leader.images().disconnected(link);
             leader.surveys().disconnected(link);
             leader.volumes().disconnected(link);
+            leader.queries().disconnected(link);
         }
     }
 }

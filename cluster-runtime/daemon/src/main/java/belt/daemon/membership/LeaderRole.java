@@ -9,6 +9,7 @@ import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
+import belt.control.dispatcher.QueryBroker;
 import belt.control.dispatcher.VolumeSurveys;
 import belt.control.health.HealthMonitor;
 import belt.control.https.Https;
@@ -36,6 +37,7 @@ public final class LeaderRole implements AutoCloseable {
     private final Dispatcher dispatcher;
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
+    private final QueryBroker queries = new QueryBroker();
     private final RaftMembership membership;
     private final NodeAttachments attachments;
     private final SpotDrain spot;
@@ -133,6 +135,10 @@ public final class LeaderRole implements AutoCloseable {
 
     public VolumeSurveys volumes() {
         return volumes;
+    }
+
+    public QueryBroker queries() {
+        return queries;
     }
 
     public LogBroker logs() {

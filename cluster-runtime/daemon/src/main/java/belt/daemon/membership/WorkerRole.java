@@ -75,6 +75,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final MemberLookup members = new MemberLookup(this::send);
     private final UsageReporter usage;
     private final UsageTotals totals;
+    private final QueryResponder queries;
     private final Optional<SpotNotices> spot;
     private final WarningReporter warnings;
     private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
@@ -116,6 +117,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.directory().ifPresent(each -> each.use(this::send));
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
+        this.queries = new QueryResponder(config.apiSocket(), this::send);
         this.totals = new UsageTotals(agent::running, meter);
         this.warnings =
                 new WarningReporter(
@@ -418,6 +420,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
             case CertificateMessage.MemberStatus status -> members.received(status);
             case RoleMessage.RaftJoined answer -> raftJoined(answer);
+            case SessionMessage.Query query -> queries.answer(query);
             case TaskMessage.MeasureUsage request -> usage.measure(request);
             case AttachmentMessage.AttachReply reply -> attachments.received(reply);
             case VolumeMessage.BackupReply reply ->

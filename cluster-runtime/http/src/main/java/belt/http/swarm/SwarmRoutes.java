@@ -25,6 +25,7 @@ import belt.http.swarm.monitor.HistoryApi;
 import belt.http.swarm.monitor.MetricsApi;
 import belt.http.swarm.monitor.OverviewApi;
 import belt.http.swarm.monitor.ProblemsApi;
+import belt.http.swarm.monitor.SessionsApi;
 import belt.http.swarm.network.Attachments;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.http.swarm.network.ClusterNetworksApi;
@@ -125,6 +126,7 @@ public final class SwarmRoutes {
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);
+        new SessionsApi(gate).addTo(router);
         new MetricsApi(local, own).addTo(router);
         new OverviewApi(gate, local, trend).addTo(router);
         new BackupApi(gate, local).addTo(router);

@@ -20,12 +20,18 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /// The open API clients of a command, one for each machine. Thread-safe.
 public final class ApiClients {
     private static final int KNOCK_MILLIS = 1000;
+
+    /// Idle connections are closed each time the command has connected to this many machines.
+    private static final int MAX_IDLE_MACHINES = 64;
+
+    private final Set<String> connected = ConcurrentHashMap.newKeySet();
 
     private final Map<List<?>, ClusterClient> clients = new ConcurrentHashMap<>();
     private final Map<String, ClusterClient> relayed = new ConcurrentHashMap<>();
@@ -88,6 +94,7 @@ public final class ApiClients {
     ClusterClient relayed(Apis apis, NodeSummary node, Optional<Machine> machine) {
         String host = machine.map(Apis::address).orElse(node.status().address());
         Optional<Route> fallback = machine.map(known -> direct -> open(known, direct));
+        limitIdleConnections(node.hostname());
         return relayed.computeIfAbsent(
                 node.id(),
                 _ ->
@@ -108,6 +115,7 @@ public final class ApiClients {
     /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
     /// provider is asked only to explain a failure.
     private Link open(Machine machine, Route.Direct way) throws IOException {
+        limitIdleConnections(machine.name());
         if (!machine.network().site().isEmpty()) {
             stopped.requireRunning(machine);
         }
@@ -116,6 +124,16 @@ public final class ApiClients {
         } catch (IOException e) {
             stopped.requireRunning(machine);
             throw e;
+        }
+    }
+
+    /// Requests in progress are not affected, and a closed client reconnects when it is used again.
+    private void limitIdleConnections(String machine) {
+        if (connected.add(machine) && connected.size() > MAX_IDLE_MACHINES) {
+            connected.clear();
+            clients.values().forEach(ClusterClient::close);
+            relayed.values().forEach(ClusterClient::close);
+            routes.closeIdle();
         }
     }
 

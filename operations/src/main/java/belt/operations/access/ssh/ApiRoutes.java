@@ -25,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The ways through SSH to APIs that the operator does not reach directly: to the port of a server behind a router, and to
 /// the socket of a node without a certificate. They end when this is closed. Thread-safe.
@@ -44,6 +45,7 @@ public final class ApiRoutes implements AutoCloseable {
     private final Map<String, Deadline> failed = new ConcurrentHashMap<>();
     private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
+    private @Nullable ClusterSsh shared;
 
     public ApiRoutes(
             ClusterState cluster,
@@ -102,7 +104,7 @@ public final class ApiRoutes implements AutoCloseable {
     private Optional<PortTunnel> open(Machine machine) {
         try {
             return Optional.of(
-                    PortTunnel.open(ssh.get(), machine, PortTunnel.HOST, ClusterClient.PORT));
+                    PortTunnel.open(sharedSsh(), machine, PortTunnel.HOST, ClusterClient.PORT));
         } catch (BeltException e) {
             failed.put(machine.name(), Deadline.in(RETRY_INTERVAL));
             out.detail(machine.name() + ": no API through SSH: " + e.getMessage());
@@ -152,9 +154,17 @@ public final class ApiRoutes implements AutoCloseable {
         }
     }
 
+    /// All sessions share one parsed copy of the host keys.
+    private synchronized ClusterSsh sharedSsh() {
+        if (shared == null) {
+            shared = ssh.get();
+        }
+        return shared;
+    }
+
     private NodeSocket socket(Machine machine) {
         return sockets.computeIfAbsent(
-                machine.name(), _ -> new NodeSocket(ssh.get(), cluster.access(), out, stop));
+                machine.name(), _ -> new NodeSocket(sharedSsh(), cluster.access(), out, stop));
     }
 
     private static BeltException noWay(Machine machine, BeltException ssh, Exception cause) {
@@ -165,6 +175,11 @@ public final class ApiRoutes implements AutoCloseable {
                                 + ssh.getMessage(),
                         cause)
                 .withRemedy("belt repair " + machine.name());
+    }
+
+    /// Ends the SSH sessions to sockets that carry no connection.
+    public void closeIdle() {
+        sockets.values().forEach(NodeSocket::closeIfIdle);
     }
 
     @Override

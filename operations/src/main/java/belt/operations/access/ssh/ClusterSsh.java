@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// How to log in to a cluster's machines.
 public final class ClusterSsh {
@@ -28,6 +29,7 @@ public final class ClusterSsh {
     private final HostKeyPolicy hostKeyPolicy;
     private final Patience patience;
     private final Supplier<StoppedMachines> stopped;
+    private @Nullable KnownHosts knownHosts;
 
     public ClusterSsh(
             ClusterState cluster,
@@ -114,7 +116,10 @@ public final class ClusterSsh {
         return MachineHostKeys.target(machine);
     }
 
-    private KnownHosts knownHosts() {
-        return new KnownHosts(cluster.knownHosts());
+    private synchronized KnownHosts knownHosts() {
+        if (knownHosts == null) {
+            knownHosts = new KnownHosts(cluster.knownHosts());
+        }
+        return knownHosts;
     }
 }

@@ -24,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// A node's API at its Unix socket, through one SSH session that begins with the first use. Thread-safe: the object's
@@ -35,6 +37,7 @@ final class NodeSocket implements AutoCloseable {
     private final Access access;
     private final Reporter out;
     private final StopRequest stop;
+    private final AtomicInteger links = new AtomicInteger();
     private @Nullable SshSession session;
     private @Nullable Forward forward;
 
@@ -51,7 +54,25 @@ final class NodeSocket implements AutoCloseable {
     ///
     /// @throws BeltException if the login fails, or beltd does not run
     Link connect(Machine machine) throws InterruptedException {
-        return new StreamLink(session(machine).openSocket(NodePaths.SOCKET));
+        links.incrementAndGet();
+        try {
+            return new StreamLink(
+                    session(machine).openSocket(NodePaths.SOCKET), links, new AtomicBoolean());
+        } catch (RuntimeException | InterruptedException e) {
+            links.decrementAndGet();
+            throw e;
+        }
+    }
+
+    void closeIfIdle() {
+        if (links.get() > 0) {
+            return; // without waiting for a login, which holds the lock
+        }
+        synchronized (this) {
+            if (links.get() == 0 && forward == null) {
+                close();
+            }
+        }
     }
 
     /// A socket on this host that leads there, for another program. Only this user may open it.
@@ -126,7 +147,8 @@ final class NodeSocket implements AutoCloseable {
         }
     }
 
-    private record StreamLink(RemoteStream stream) implements Link {
+    private record StreamLink(RemoteStream stream, AtomicInteger links, AtomicBoolean closed)
+            implements Link {
         @Override
         public InputStream input() {
             return stream.input();
@@ -150,6 +172,9 @@ final class NodeSocket implements AutoCloseable {
         @Override
         public void close() {
             stream.close();
+            if (!closed.getAndSet(true)) {
+                links.decrementAndGet();
+            }
         }
     }
 }

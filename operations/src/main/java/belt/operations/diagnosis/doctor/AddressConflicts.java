@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Addresses of machines for which more than one machine answers. Pure functions.
 ///
@@ -14,10 +15,12 @@ import java.util.TreeSet;
 record AddressConflicts(List<ExaminedNode> nodes, Map<String, String> silent) {
     List<Finding> findings() {
         var all = new ArrayList<Finding>();
+        Map<String, List<ExaminedNode>> witnesses =
+                ExaminedNode.byAddress(nodes, AddressConflicts::heldOrSeen);
         for (ExaminedNode owner : nodes) {
             if (owner.advertised().isPresent()) {
                 List<ExaminedNode> others =
-                        nodes.stream()
+                        witnesses.getOrDefault(owner.facts().dataPath(), List.of()).stream()
                                 .filter(each -> each.facts().site().equals(owner.facts().site()))
                                 .toList();
                 find(owner.facts().dataPath(), owner.name(), others).ifPresent(all::add);
@@ -93,5 +96,11 @@ record AddressConflicts(List<ExaminedNode> nodes, Map<String, String> silent) {
         return node.facts().addresses().stream()
                 .filter(each -> each.address().startsWith(address + "/"))
                 .findFirst();
+    }
+
+    private static Stream<String> heldOrSeen(ExaminedNode node) {
+        return Stream.concat(
+                node.facts().addresses().stream().map(each -> each.address().split("/", 2)[0]),
+                node.ways().report().claims().keySet().stream());
     }
 }

@@ -78,9 +78,17 @@ public record Diagnosis(
         boolean disturbed = all.stream().anyMatch(each -> each.cause().disturbsWays());
         var doubts = new LinkedHashMap<String, List<String>>();
         var deadPorts = new ArrayList<DeadPort>();
+        Map<String, List<ExaminedNode>> callers =
+                ExaminedNode.byAddress(nodes, WayCauses::calledBy);
         for (ExaminedNode node : nodes) {
             if (!blocked.contains(node.number()) && !slow.contains(node.name())) {
-                WayCauses.Verdict verdict = new WayCauses(node, nodes, disturbed).verdict();
+                WayCauses.Verdict verdict =
+                        new WayCauses(
+                                        node,
+                                        nodes,
+                                        callers.getOrDefault(node.facts().dataPath(), List.of()),
+                                        disturbed)
+                                .verdict();
                 // belt's own rules come back first
                 boolean repairable =
                         all.stream()

@@ -1,11 +1,7 @@
 package belt.operations.diagnosis.doctor;
 
-import belt.client.ClusterClient;
-import belt.client.NetworkFacts;
-import belt.client.NodeInfo;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.net.Cidr;
@@ -14,6 +10,7 @@ import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.diagnosis.doctor.Probes.Depth;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.invocation.Reporter;
@@ -23,7 +20,6 @@ import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,12 +122,23 @@ public final class Examination {
         Predicate<Machine> direct =
                 each -> ClusterSsh.target(each).jump() == null && translated.find(each).isEmpty();
         Probes.Result probed =
-                new Probes(
-                                apis,
-                                known,
-                                new Probes.Options(
-                                        depth, List.copyOf(silent.keySet()), direct, this::say))
-                        .run();
+                Probes.run(
+                        apis,
+                        known,
+                        new Probes.Options(depth, List.copyOf(silent.keySet()), direct, this::say));
+        var unknown = new ArrayList<>(probed.unknown());
+        long untested =
+                known.stream()
+                        .filter(each ->
+                                each.relayed() && !Nodes.lacksCertificate(cluster, each.machine()))
+                        .count();
+        if (untested > 0) {
+            unknown.add(
+                    "whether this computer reaches the API of "
+                            + Words.count((int) untested, "worker")
+                            + ": each run samples "
+                            + NodeSurvey.DIRECT_SAMPLE);
+        }
         unexamined.addAll(probed.failures());
         if (leaderless.isEmpty() && !managers.isEmpty()) {
             unexamined.addAll(goneManagers(managers, machines, unexamined));
@@ -156,7 +163,7 @@ public final class Examination {
                         probed.nodes(),
                         unexamined,
                         addressesOfSilent(machines, unexamined),
-                        probed.unknown(),
+                        unknown,
                         managerCauses,
                         firewall);
         return depth == Depth.WAYS && RequestVerdict.isWorthTesting(diagnosis)
@@ -268,14 +275,10 @@ public final class Examination {
     private List<Known> facts(List<Machine> machines, List<Finding> unexamined)
             throws InterruptedException {
 
-        List<Fanout.Job<Known>> jobs =
-                machines.stream()
-                        .map(machine ->
-                                new Fanout.Job<>(machine.name(), () -> facts(machine, clock)))
-                        .toList();
         var members = new ArrayList<Known>();
-        int parallel = limits.parallel();
-        List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
+        List<Outcome<Known>> outcomes =
+                new NodeSurvey(cluster, apis, clock, limits.parallel(), depth == Depth.BRIEF, out)
+                        .run(machines);
         var problems = new LinkedHashMap<Machine, BeltException>();
         for (int i = 0; i < outcomes.size(); i++) {
             switch (outcomes.get(i)) {
@@ -332,19 +335,5 @@ public final class Examination {
                                 .flatMap(each -> each.evidence().stream())
                                 .limit(3)
                                 .collect(Collectors.joining("; ")));
-    }
-
-    private Known facts(Machine machine, InstantSource clock) {
-        ClusterClient client = apis.of(machine);
-        // connects, so that the clocks are compared without the handshake's time
-        NodeInfo info = client.system().node();
-        Instant asked = clock.instant();
-        NetworkFacts facts =
-                depth == Depth.BRIEF
-                        ? client.diagnostics().briefNetworkFacts()
-                        : client.diagnostics().networkFacts();
-        Duration half = Duration.between(asked, clock.instant()).dividedBy(2);
-        return new Known(
-                0, machine, info, facts, Duration.between(asked.plus(half), facts.time()), half);
     }
 }

@@ -5,7 +5,13 @@ import belt.client.NetworkFacts.Address;
 import belt.client.PathReport;
 import belt.net.Cidr;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// What a node said.
 ///
@@ -36,5 +42,19 @@ public record ExaminedNode(
         return Cidr.find(other.facts.dataPath())
                 .filter(Cidr.parse(address.address())::contains)
                 .isPresent();
+    }
+
+    /// Indexes nodes by addresses, in their order.
+    static Map<String, List<ExaminedNode>> byAddress(
+            List<ExaminedNode> nodes, Function<ExaminedNode, Stream<String>> addresses) {
+        var index = new HashMap<String, List<ExaminedNode>>();
+        for (ExaminedNode node : nodes) {
+            addresses
+                    .apply(node)
+                    .distinct()
+                    .forEach(address ->
+                            index.computeIfAbsent(address, _ -> new ArrayList<>()).add(node));
+        }
+        return index;
     }
 }

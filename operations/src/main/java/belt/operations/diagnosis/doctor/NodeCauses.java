@@ -7,14 +7,14 @@ import belt.client.NetworkFacts.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What is wrong with a node by itself, whatever arrives from others. Pure functions.
-///
-/// @param nodes all examined nodes
-record NodeCauses(List<ExaminedNode> nodes) {
+final class NodeCauses {
     /// Certificates, tokens and logs of nodes disagree beyond that.
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
 
@@ -23,6 +23,24 @@ record NodeCauses(List<ExaminedNode> nodes) {
 
     /// Less than a manager needs for a segment of its log and a snapshot.
     private static final long DISK_FLOOR_BYTES = 32L << 20;
+
+    private final List<ExaminedNode> nodes;
+    private final Map<String, Long> nodesPerId;
+    private final Duration earliest;
+    private final Duration latest;
+
+    /// @param nodes all examined nodes
+    NodeCauses(List<ExaminedNode> nodes) {
+        this.nodes = nodes;
+        this.nodesPerId =
+                nodes.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> each.facts().nodeId(), Collectors.counting()));
+        // Each clock is known only to lie in a range, and so is their median.
+        this.earliest = usual(each -> each.ahead().minus(each.uncertainty()));
+        this.latest = usual(each -> each.ahead().plus(each.uncertainty()));
+    }
 
     /// Why no container's packet can leave or reach a node; the first reason only.
     Optional<Finding> blocking(ExaminedNode node) {
@@ -37,13 +55,7 @@ record NodeCauses(List<ExaminedNode> nodes) {
     }
 
     private Optional<Finding> sameIdentity(ExaminedNode node) {
-        List<String> others =
-                nodes.stream()
-                        .filter(each -> !each.equals(node))
-                        .filter(each -> each.facts().nodeId().equals(node.facts().nodeId()))
-                        .map(ExaminedNode::name)
-                        .toList();
-        return others.isEmpty()
+        return nodesPerId.getOrDefault(node.facts().nodeId(), 0L) < 2
                 ? Optional.empty()
                 : Optional.of(
                         Finding.of(
@@ -198,9 +210,6 @@ record NodeCauses(List<ExaminedNode> nodes) {
     }
 
     private Optional<Finding> clock(ExaminedNode node) {
-        // each clock is known only to lie in a range, and so is what most of them show
-        Duration earliest = usual(each -> each.ahead().minus(each.uncertainty()));
-        Duration latest = usual(each -> each.ahead().plus(each.uncertainty()));
         Duration allowed = CLOCK_TOLERANCE.plus(node.uncertainty());
         if (node.ahead().minus(latest).compareTo(allowed) <= 0
                 && earliest.minus(node.ahead()).compareTo(allowed) <= 0) {

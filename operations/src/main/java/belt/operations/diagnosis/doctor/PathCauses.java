@@ -93,8 +93,11 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     /// others have no way, while another of its interfaces is on their network.
     Optional<Finding> wrongInterface(ExaminedNode node) {
         List<Path> in =
-                byWay.values().stream()
-                        .filter(each -> each.to().equals(node) && !each.crossesSites())
+                node.paths().peers().stream()
+                        .flatMap(heard ->
+                                Stream.ofNullable(
+                                        byWay.get(new Way(heard.number(), node.number()))))
+                        .filter(each -> !each.crossesSites())
                         .toList();
         Optional<Address> advertised = node.advertised();
         if (in.isEmpty() || in.stream().anyMatch(Path::arrives) || advertised.isEmpty()) {
@@ -426,7 +429,13 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     /// Managers whose cluster port is closed although packets reach them.
     private List<Finding> managers(Set<Integer> blocked) {
         var all = new ArrayList<Finding>();
-        for (ExaminedNode manager : nodes) {
+        Set<String> ids =
+                nodes.stream()
+                        .flatMap(each -> each.paths().managers().stream())
+                        .map(Manager::nodeId)
+                        .collect(Collectors.toSet());
+        for (ExaminedNode manager :
+                nodes.stream().filter(each -> ids.contains(each.facts().nodeId())).toList()) {
             var from = new ArrayList<ExaminedNode>();
             String address = "";
             for (ExaminedNode node : nodes) {

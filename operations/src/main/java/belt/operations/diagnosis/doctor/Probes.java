@@ -1,25 +1,23 @@
 package belt.operations.diagnosis.doctor;
 
+import belt.client.NodeQuery;
 import belt.client.PathProbe;
 import belt.client.PathReport;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
-import belt.client.WayReport;
 import belt.core.BeltException;
-import belt.core.Fanout;
-import belt.core.Outcome;
 import belt.net.probe.Purpose;
 import belt.operations.access.api.Apis;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Has nodes send their probes, all at the same time; again while some are missing, and then with an eye on their rules.
-/// For one examination.
+/// An instance probes one group of nodes.
 final class Probes {
     /// The operator's machine tries the published ports of some nodes; nodes try all.
     private static final int MAX_KNOCKED_NODES = 16;
@@ -35,7 +33,15 @@ final class Probes {
     private static final int MAX_KNOCKED_PORTS = 32;
     private static final Duration KNOCK = Duration.ofSeconds(2);
 
+    /// Limits the responses in memory, and the connections to nodes that the leader cannot ask.
+    static final int MAX_GROUP = 200;
+
+    /// How long after its window a node may respond to the leader.
+    private static final Duration RELAY_GRACE = Duration.ofSeconds(20);
+
     private final Apis apis;
+    private final List<Known> everyNode;
+    private final boolean knocking;
     private final List<Known> known;
     private final Options options;
     private final ProbePeers pairs;
@@ -66,29 +72,81 @@ final class Probes {
     /// @param unknown what could not be tried
     record Result(List<ExaminedNode> nodes, List<Finding> failures, List<String> unknown) {}
 
-    Probes(Apis apis, List<Known> known, Options options) {
+    /// @param knocking whether the operator's machine tests published ports in this group
+    private Probes(
+            Apis apis,
+            List<Known> everyNode,
+            List<Known> known,
+            boolean knocking,
+            Options options) {
+        this.everyNode = everyNode;
+        this.knocking = knocking;
         this.apis = apis;
         this.known = known;
         this.options = options;
         this.pairs = ProbePeers.of(known.size(), random);
-        this.mtu = known.stream().mapToInt(each -> each.facts().mtu()).max().orElse(0);
+        this.mtu = everyNode.stream().mapToInt(each -> each.facts().mtu()).max().orElse(0);
     }
 
     /// @throws BeltException.Conflict if another examination is running
-    Result run() throws InterruptedException {
-        if (known.stream()
-                .anyMatch(each ->
-                        pairs.peersOf(each.number()).stream()
-                                .anyMatch(peer ->
-                                        !each.facts().hasWayTo(known.get(peer - 1).facts())))) {
+    static Result run(Apis apis, List<Known> nodes, Options options) throws InterruptedException {
+        var groups = new ArrayList<Probes>();
+        for (List<Known> group : groups(nodes)) {
+            groups.add(new Probes(apis, nodes, group, groups.isEmpty(), options));
+        }
+        if (groups.stream().anyMatch(Probes::lacksTunnels)) {
             options.say()
                     .accept(
                             "nodes of different sites that share no network have no tunnel, and are not probed");
         }
+        var total = new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (Probes group : groups) {
+            Result result = group.probe();
+            total.nodes().addAll(result.nodes());
+            total.failures().addAll(result.failures());
+            total.unknown().addAll(result.unknown());
+        }
+        total.nodes().sort(Comparator.comparingInt(ExaminedNode::number));
+        return total;
+    }
+
+    /// Splits nodes at random into groups of nearly equal size, so that any two nodes can meet.
+    static <T> List<List<T>> groups(List<T> nodes) {
+        int count = Math.ceilDiv(nodes.size(), MAX_GROUP);
+        var order = new ArrayList<>(nodes);
+        if (count > 1) {
+            Collections.shuffle(order);
+        }
+        return IntStream.range(0, count)
+                .mapToObj(i ->
+                        order.subList(i * order.size() / count, (i + 1) * order.size() / count))
+                .toList();
+    }
+
+    private boolean lacksTunnels() {
+        return known.stream()
+                .anyMatch(node ->
+                        partners(node).anyMatch(peer -> !node.facts().hasWayTo(peer.facts())));
+    }
+
+    private int position(Known node) {
+        return IntStream.range(0, known.size())
+                .filter(i -> known.get(i).number() == node.number())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Stream<Known> partners(Known node) {
+        return pairs.peersOf(position(node) + 1).stream().map(peer -> known.get(peer - 1));
+    }
+
+    private Result probe() throws InterruptedException {
         boolean brief = options.depth() == Depth.BRIEF;
         // healthy nodes begin within a fraction of a second
         ProbeRound round = round(Duration.ofSeconds(brief ? 1 : 3), Pass.FIRST);
-        all(knocks(KNOCK));
+        var first = new ProbeBatch(apis);
+        knocks(first, KNOCK);
+        first.run(KNOCK);
         boolean traced = false;
         while (isIncomplete() || (!traced && ways.values().stream().anyMatch(Ways::isSuspect))) {
             Duration next = brief ? round.window() : round.nextWindow();
@@ -127,34 +185,6 @@ final class Probes {
         return reports.values().stream().anyMatch(each -> isIncomplete(each, mtu));
     }
 
-    /// Something that is asked of a node, and what is done with the outcome on the examination's own thread.
-    private record Request<T>(
-            Known node, Callable<T> call, Consumer<T> done, Consumer<BeltException> failed) {
-        Fanout.Job<Runnable> job() {
-            return new Fanout.Job<>(
-                    node.name(),
-                    () -> {
-                        T answer = call.call();
-                        return () -> done.accept(answer);
-                    });
-        }
-    }
-
-    /// All at once, whatever --parallel says: each node hears only what the others send meanwhile.
-    private static void all(List<Request<?>> requests) throws InterruptedException {
-        List<Outcome<Runnable>> outcomes =
-                new Fanout(Math.max(1, requests.size()))
-                        .run(requests.stream().map(Request::job).toList());
-        for (int i = 0; i < outcomes.size(); i++) {
-            switch (outcomes.get(i)) {
-                case Outcome.Done<Runnable>(_, var done) -> done.run();
-                case Outcome.Failed<Runnable>(_, BeltException.Conflict running) -> throw running;
-                case Outcome.Failed<Runnable>(_, var problem) ->
-                        requests.get(i).failed().accept(problem);
-            }
-        }
-    }
-
     private enum Pass {
         FIRST,
         PATHS_ONLY,
@@ -163,93 +193,71 @@ final class Probes {
 
     private ProbeRound round(Duration window, Pass pass) throws InterruptedException {
         boolean first = pass == Pass.FIRST;
-        long endNanos = System.nanoTime() + window.toNanos();
-        var lags = new ConcurrentHashMap<String, Duration>();
+        var lags = new HashMap<String, Duration>();
         var failedRepeats = new HashMap<String, String>();
         int run = random.nextInt(Integer.MAX_VALUE);
-        var requests = new ArrayList<Request<?>>();
+        var batch = new ProbeBatch(apis);
         for (Known each : known) {
-            // A repeated probe that times out also calls for a longer window.
             boolean reported = reports.containsKey(each.number());
             var probe =
                     new PathProbe(
                             run, each.number(), each.facts().port(), mtu, window, peers(each));
-            requests.add(
-                    new Request<>(
-                            each,
-                            () -> {
-                                boolean timed = reported;
-                                try {
-                                    PathReport report =
-                                            apis.of(each.machine()).diagnostics().probePaths(probe);
-                                    timed = true;
-                                    return report;
-                                } finally {
-                                    if (timed) {
-                                        lags.put(
-                                                each.name(),
-                                                Duration.ofNanos(System.nanoTime() - endNanos));
-                                    }
-                                }
-                            },
-                            report ->
-                                    reports.compute(
-                                            each.number(),
-                                            (_, earlier) ->
-                                                    earlier == null
-                                                            ? (first ? report : null)
-                                                            : merge(earlier, report)),
-                            problem -> {
-                                if (first) {
-                                    failures.add(SilentNodes.silent(each.name(), problem));
-                                } else if (reported) {
-                                    failedRepeats.put(
-                                            each.name(), String.valueOf(problem.getMessage()));
-                                }
-                            }));
+            batch.ask(
+                    each,
+                    NodeQuery.paths(probe),
+                    (report, elapsed) -> {
+                        lags.put(each.name(), elapsed.minus(window));
+                        if (first || reported) {
+                            reports.merge(each.number(), report, Probes::merge);
+                        }
+                    },
+                    (problem, elapsed) -> {
+                        if (first) {
+                            failures.add(SilentNodes.silent(each.name(), problem));
+                        } else if (reported) {
+                            // A repeated probe that times out also calls for a longer window.
+                            lags.put(each.name(), elapsed.minus(window));
+                            failedRepeats.put(each.name(), String.valueOf(problem.getMessage()));
+                        }
+                    });
             if (options.depth() == Depth.WAYS
                     && (first || (pass == Pass.TRACED && ways.containsKey(each.number())))) {
-                requests.add(ways(each, window));
+                ways(batch, each, window);
                 if (!first) {
-                    requests.add(drops(each, window));
+                    drops(batch, each, window);
                 }
             }
         }
-        requests.addAll(knocks(window));
-        all(requests);
+        knocks(batch, window);
+        batch.run(window.plus(RELAY_GRACE));
         return new ProbeRound(window, lags, failedRepeats);
     }
 
     private Map<Integer, String> peers(Known node) {
-        return pairs.peersOf(node.number()).stream()
-                .map(peer -> known.get(peer - 1))
+        return partners(node)
                 .filter(peer -> peer.hasAddress() && node.facts().hasWayTo(peer.facts()))
                 .collect(Collectors.toMap(Known::number, peer -> peer.facts().dataPath()));
     }
 
-    /// Each node is a client of the next one of its site.
-    private Request<WayReport> ways(Known node, Duration window) {
+    /// Each node is a client of the next one of its site, which is in another group if this one has none.
+    private void ways(ProbeBatch batch, Known node, Duration window) {
         List<String> next =
-                IntStream.range(0, known.size() - 1)
-                        .mapToObj(i -> known.get((node.number() + i) % known.size()))
+                Stream.concat(after(known, position(node)), after(everyNode, node.number() - 1))
                         .filter(each ->
                                 each.hasAddress()
                                         && each.facts().site().equals(node.facts().site()))
                         .map(each -> each.facts().dataPath())
+                        .distinct()
                         .limit(2)
                         .toList();
         List<String> neighbours = Stream.concat(next.stream(), options.silent().stream()).toList();
-        return new Request<>(
+        batch.ask(
                 node,
-                () ->
-                        apis.of(node.machine())
-                                .diagnostics()
-                                .probeWays(
-                                        window, next.stream().findFirst().orElse(""), neighbours),
-                report ->
+                NodeQuery.ways(window, next.stream().findFirst().orElse(""), neighbours),
+                (report, _) ->
                         ways.merge(
                                 node.number(), new Ways(report, Map.of(), List.of()), Ways::then),
-                problem ->
+                (problem, _) ->
                         unknown.add(
                                 "client and task connectivity on "
                                         + node.name()
@@ -259,14 +267,19 @@ final class Probes {
                                                 : problem.getMessage())));
     }
 
+    private static Stream<Known> after(List<Known> ring, int position) {
+        return IntStream.range(1, ring.size())
+                .mapToObj(i -> ring.get((position + i) % ring.size()));
+    }
+
     /// Watches a second longer, since the probes are being set up at its beginning.
-    private Request<String> drops(Known node, Duration window) {
+    private void drops(ProbeBatch batch, Known node, Duration window) {
         Duration time = window.equals(ProbeRound.TIMEOUT) ? window : window.plusSeconds(1);
         int port = node.facts().port();
-        return new Request<>(
+        batch.ask(
                 node,
-                () -> apis.of(node.machine()).diagnostics().watchDrops(time, port),
-                output ->
+                NodeQuery.drops(time, port),
+                (output, _) ->
                         ways.computeIfPresent(
                                 node.number(),
                                 (_, own) ->
@@ -274,13 +287,15 @@ final class Probes {
                                                 own.report(),
                                                 own.operator(),
                                                 DropOutput.parse(node.name(), output).rules(port))),
-                problem ->
+                (problem, _) ->
                         unknown.add("the rules of " + node.name() + ": " + problem.getMessage()));
     }
 
     /// At the published TCP ports that have not accepted the operator's machine yet.
-    private List<Request<?>> knocks(Duration time) {
-        var requests = new ArrayList<Request<?>>();
+    private void knocks(ProbeBatch batch, Duration time) {
+        if (!knocking) {
+            return;
+        }
         for (Known node :
                 known.stream()
                         .filter(each -> options.direct().test(each.machine()))
@@ -294,28 +309,26 @@ final class Probes {
                     .limit(MAX_KNOCKED_PORTS)
                     .filter(port -> own.operator().get(port) != Knock.ACCEPTED)
                     .forEach(port ->
-                            requests.add(
-                                    new Request<>(
-                                            node,
-                                            () ->
-                                                    Knock.at(
-                                                            Apis.address(node.machine()),
-                                                            port,
-                                                            Purpose.PUBLISHED,
-                                                            time),
-                                            knock ->
-                                                    ways.computeIfPresent(
-                                                            node.number(),
-                                                            (_, now) -> now.with(port, knock)),
-                                            problem ->
-                                                    unknown.add(
-                                                            node.name()
-                                                                    + ":"
-                                                                    + port
-                                                                    + ": "
-                                                                    + problem.getMessage()))));
+                            batch.call(
+                                    node,
+                                    () ->
+                                            Knock.at(
+                                                    Apis.address(node.machine()),
+                                                    port,
+                                                    Purpose.PUBLISHED,
+                                                    time),
+                                    (knock, _) ->
+                                            ways.computeIfPresent(
+                                                    node.number(),
+                                                    (_, now) -> now.with(port, knock)),
+                                    (problem, _) ->
+                                            unknown.add(
+                                                    node.name()
+                                                            + ":"
+                                                            + port
+                                                            + ": "
+                                                            + problem.getMessage())));
         }
-        return requests;
     }
 
     private static boolean isIncomplete(PathReport report, int mtu) {

@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// Pure functions.
 ///
 /// @param node the one whose ways these are
-/// @param nodes all examined nodes, of which one was its client from outside
+/// @param nodes all examined nodes
+/// @param callers those that tested published ports at its address
 /// @param disturbed whether something else is wrong in the cluster that loses packets, and so explains what no rule does
-record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed) {
+record WayCauses(
+        ExaminedNode node,
+        List<ExaminedNode> nodes,
+        List<ExaminedNode> callers,
+        boolean disturbed) {
     /// Stands in a line of what is not known for all nodes that have the same line.
     static final String NODES = "{nodes}";
 
@@ -31,10 +36,17 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
         }
     }
 
+    /// The addresses at which a node tested published ports.
+    static Stream<String> calledBy(ExaminedNode node) {
+        return node.ways()
+                .attempts(Purpose.PUBLISHED)
+                .map(each -> each.to().substring(0, Math.max(0, each.to().lastIndexOf(':'))));
+    }
+
     Verdict verdict() {
         var verdict = new Verdict();
         var ports = new TreeMap<String, List<Client>>();
-        for (ExaminedNode from : nodes) {
+        for (ExaminedNode from : callers) {
             from.ways()
                     .attempts(Purpose.PUBLISHED)
                     .filter(each ->

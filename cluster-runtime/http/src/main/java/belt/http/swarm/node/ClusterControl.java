@@ -17,6 +17,7 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
+import belt.model.RelayedQuery;
 import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -87,6 +88,15 @@ public interface ClusterControl {
 
     /// Asks nodes what is on their disks now; omits those that do not answer.
     Map<NodeId, NodeVolumes> surveyVolumes(Set<NodeId> nodes) throws InterruptedException;
+
+    /// Sends queries to nodes, all at once.
+    ///
+    /// @return the replies by the index of their query; none for a node that is too old
+    Map<Integer, RelayedQuery.Reply> queryNodes(List<RelayedQuery> queries, Duration timeout)
+            throws InterruptedException;
+
+    /// Whether the node has lost its session. It remains ready until its heartbeats are overdue.
+    boolean isDisconnected(NodeId node);
 
     /// Resumes what a trial restore has suspended; has no effect on other clusters.
     void endTrial();

@@ -1,0 +1,73 @@
+package belt.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/// A read-only request for one node, which can be sent directly ({@link ClusterClient#ask}) or through the leader ({@link SessionClient#ask}).
+public final class NodeQuery<T> {
+    private final String target;
+    private final Function<JsonObject, T> decoder;
+
+    private NodeQuery(String target, Function<JsonObject, T> decoder) {
+        this.target = target;
+        this.decoder = decoder;
+    }
+
+    String target() {
+        return target;
+    }
+
+    T decode(JsonObject response) {
+        return decoder.apply(response);
+    }
+
+    public <R> NodeQuery<R> map(Function<T, R> mapper) {
+        return new NodeQuery<>(target, decoder.andThen(mapper));
+    }
+
+    public static NodeQuery<NodeInfo> info() {
+        return new NodeQuery<>("/belt/v1/node", NodeInfo::of);
+    }
+
+    /// The ID of an image; fails with `NotFound` if the node does not have it.
+    ///
+    /// @param reference a name without slashes, and a tag
+    public static NodeQuery<String> imageId(String reference) {
+        return new NodeQuery<>("/images/" + reference + "/json", image -> image.text("Id"));
+    }
+
+    /// What the node knows about the cluster's networks in its kernel.
+    ///
+    /// @param brief whether the node may skip the expensive search for differences
+    public static NodeQuery<NetworkFacts> networkFacts(boolean brief) {
+        return new NodeQuery<>("/belt/v1/diagnosis" + (brief ? "?brief=1" : ""), NetworkFacts::of);
+    }
+
+    /// Probes the paths from other nodes until the probe's window ends.
+    public static NodeQuery<PathReport> paths(PathProbe probe) {
+        return new NodeQuery<>("/belt/v1/diagnosis/probe" + probe.query(), PathReport::of);
+    }
+
+    /// Sends packets like those of clients and tasks until the window ends.
+    ///
+    /// @param peer the address of a node whose published ports are tested; empty for none
+    /// @param neighbours addresses whose owners are looked up
+    public static NodeQuery<WayReport> ways(Duration window, String peer, List<String> neighbours) {
+        var target = new StringBuilder("/belt/v1/diagnosis/ways?seconds=" + window.toSeconds());
+        if (!peer.isEmpty()) {
+            target.append("&peer=").append(ApiRequests.word(peer));
+        }
+        neighbours.forEach(each -> target.append("&neighbour=").append(ApiRequests.word(each)));
+        return new NodeQuery<>(target.toString(), WayReport::of);
+    }
+
+    /// What the node's packet filter reports about the probes that it drops within a time.
+    ///
+    /// @param port the UDP port of the networks' packets
+    public static NodeQuery<String> drops(Duration time, int port) {
+        return new NodeQuery<>(
+                "/belt/v1/diagnosis/drops?seconds=" + time.toSeconds() + "&port=" + port,
+                response -> response.text("Output"));
+    }
+}

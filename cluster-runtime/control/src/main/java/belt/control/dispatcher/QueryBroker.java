@@ -1,0 +1,109 @@
+package belt.control.dispatcher;
+
+import belt.api.SessionMessage;
+import belt.core.RandomId;
+import belt.model.NodeDescription;
+import belt.model.NodeId;
+import belt.model.RelayedQuery;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/// Sends an operator's queries to nodes over their sessions and collects the responses. Thread-safe.
+public final class QueryBroker {
+    private record Connected(NodeLink link, boolean answersQueries) {}
+
+    private record Key(NodeLink link, long number) {}
+
+    private final Map<NodeId, Connected> sessions = new ConcurrentHashMap<>();
+    private final Map<Key, Consumer<SessionMessage.QueryReply>> open = new ConcurrentHashMap<>();
+
+    /// Starts at random, because a node may still answer the previous leader.
+    private final AtomicLong numbers = new AtomicLong(RandomId.next().hashCode() * 1_000_000L);
+
+    public void connected(NodeLink link, List<String> features) {
+        sessions.put(
+                link.nodeId(), new Connected(link, features.contains(NodeDescription.QUERIES)));
+    }
+
+    public void disconnected(NodeLink link) {
+        sessions.computeIfPresent(
+                link.nodeId(), (_, session) -> session.link().equals(link) ? null : session);
+        open.keySet().stream()
+                .filter(key -> key.link().equals(link))
+                .forEach(key -> fail(key, "lost its connection to the leader"));
+    }
+
+    public boolean isConnected(NodeId node) {
+        return sessions.containsKey(node);
+    }
+
+    public void received(NodeLink link, SessionMessage.QueryReply reply) {
+        Consumer<SessionMessage.QueryReply> waiting = open.remove(new Key(link, reply.number()));
+        if (waiting != null) {
+            waiting.accept(reply);
+        }
+    }
+
+    private void fail(Key key, String reason) {
+        received(
+                key.link(),
+                new SessionMessage.QueryReply(key.number(), RelayedQuery.NO_RESPONSE, reason));
+    }
+
+    /// Sends all queries at once.
+    ///
+    /// @return the replies by the index of their query; none for a node that is too old
+    public Map<Integer, RelayedQuery.Reply> ask(List<RelayedQuery> queries, Duration timeout)
+            throws InterruptedException {
+        long startNanos = System.nanoTime();
+        var replies = new ConcurrentHashMap<Integer, RelayedQuery.Reply>();
+        var missing = new CountDownLatch(queries.size());
+        var sent = new ArrayList<Key>();
+        try {
+            for (int i = 0; i < queries.size(); i++) {
+                int index = i;
+                Connected session = sessions.get(queries.get(i).node());
+                if (session == null) {
+                    replies.put(
+                            i,
+                            new RelayedQuery.Reply(
+                                    RelayedQuery.NO_RESPONSE,
+                                    "is not connected to the leader",
+                                    Duration.ZERO));
+                }
+                if (session == null || !session.answersQueries()) {
+                    missing.countDown();
+                    continue;
+                }
+                var key = new Key(session.link(), numbers.incrementAndGet());
+                sent.add(key);
+                open.put(
+                        key,
+                        reply -> {
+                            Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+                            replies.put(
+                                    index,
+                                    new RelayedQuery.Reply(reply.status(), reply.body(), elapsed));
+                            missing.countDown();
+                        });
+                session.link()
+                        .send(new SessionMessage.Query(key.number(), queries.get(i).target()));
+            }
+            boolean _ = missing.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } finally {
+            sent.forEach(key ->
+                    fail(
+                            key,
+                            "did not respond to the leader within " + timeout.toSeconds() + " s"));
+        }
+        missing.await(); // another thread may be storing a reply
+        return replies;
+    }
+}
