@@ -198,7 +198,7 @@ public final class Host {
         }
     }
 
-    synchronized void stopBeltd() {
+    public synchronized void stopBeltd() {
         if (!running.isEmpty()) {
             daemon.stop();
             running = "";

@@ -7,11 +7,14 @@ import belt.daemon.testkit.TestNode;
 import belt.http.server.ApiHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// The machines `node1`, `node2`, … that the provider `hosted` makes in this order, before belt has touched them. The beltd of each is
@@ -19,6 +22,7 @@ import java.util.function.Consumer;
 public final class Hosts implements AutoCloseable {
     private final ChangeGate gate = new ChangeGate();
     private volatile Consumer<String> observer = _ -> {};
+    private final Set<String> contacted = ConcurrentHashMap.newKeySet();
     private final TestCluster nodes =
             TestCluster.builder().apis(api -> observed(new GatedApi(api, gate))).start();
     private final List<Host> hosts = new ArrayList<>();
@@ -52,8 +56,19 @@ public final class Hosts implements AutoCloseable {
         observer = requests;
     }
 
+    /// The addresses of the nodes whose API port receives a request during an action.
+    public Set<String> contactedDuring(Runnable action) {
+        contacted.clear();
+        action.run();
+        return Set.copyOf(contacted);
+    }
+
     private ApiHandler observed(ApiHandler api) {
         return exchange -> {
+            if (exchange.request().getConnectionMetaData().getLocalSocketAddress()
+                    instanceof InetSocketAddress own) {
+                contacted.add(own.getAddress().getHostAddress());
+            }
             observer.accept(exchange.method() + " " + exchange.path());
             api.answer(exchange);
         };

@@ -31,18 +31,6 @@ public final class ImageClient {
         this.api = api;
     }
 
-    /// Whether the node's engine has an image.
-    ///
-    /// @param reference for example `hello:latest`
-    public boolean has(String reference) {
-        try {
-            api.get("/images/" + word(reference) + "/json");
-            return true;
-        } catch (BeltException.NotFound _) {
-            return false;
-        }
-    }
-
     /// The registry's data of an image: its digest and platforms.
     ///
     /// @param login as in {@link ServiceClient#create(belt.model.ServiceSpec, Secret)}

@@ -5,6 +5,7 @@ import belt.core.Outcome;
 import belt.model.RelayedQuery;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,18 @@ public final class SessionClient {
         } catch (BeltException.NotFound | BeltException.MissingCredentials _) {
             return Set.of();
         }
+    }
+
+    /// Asks any number of questions in consecutive batches, and returns the answers under the keys of their questions.
+    public <K, T> Map<K, Answer<T>> ask(Map<K, Question<T>> questions, Duration timeout) {
+        var all = new ArrayList<>(questions.entrySet());
+        var answers = new HashMap<K, Answer<T>>();
+        for (int from = 0; from < all.size(); from += RelayedQuery.MAX_BATCH) {
+            var batch = all.subList(from, Math.min(all.size(), from + RelayedQuery.MAX_BATCH));
+            ask(batch.stream().map(Map.Entry::getValue).toList(), timeout)
+                    .forEach((index, answer) -> answers.put(batch.get(index).getKey(), answer));
+        }
+        return answers;
     }
 
     /// Asks up to {@link RelayedQuery#MAX_BATCH} questions at the same time, in one request.

@@ -30,6 +30,7 @@ public record MachineChanges(
         MachinePower power,
         NodeProvisioning provisioning,
         RollingNodeUpdate updates,
+        SkippedWorkers skipped,
         Progress progress,
         Quote quote,
         String again) {
@@ -87,10 +88,12 @@ public record MachineChanges(
     }
 
     void start(List<String> names) throws InterruptedException {
-        OutcomeSummary.require(power.start(inventory.require(names)), "were not started");
-        progress.expect(names.size());
-        OutcomeSummary.require(
-                provisioning.provision(inventory.require(names)), "did not come back");
+        skipped.accept(power.start(inventory.require(names)), "were not started");
+        List<String> started = skipped.without(names);
+        if (!started.isEmpty()) {
+            progress.expect(started.size());
+            skipped.accept(provisioning.provision(inventory.require(started)), "did not come back");
+        }
     }
 
     void update(List<String> names) throws InterruptedException {

@@ -9,7 +9,6 @@ import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.ExpiredNodes;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -23,6 +22,7 @@ public record MemberChanges(
         Apis apis,
         ClusterInit clusterInit,
         Joiner joiner,
+        SkippedWorkers skipped,
         ExpiredNodes expired,
         NodeChanges nodes,
         Evacuation evacuation,
@@ -40,8 +40,7 @@ public record MemberChanges(
         List<Machine> machines = cluster.inventory().require(names);
         machines.forEach(machine -> progress.state(machine.name(), "joining"));
         Machine manager = apis.manager().machine();
-        OutcomeSummary.require(
-                joiner.join(manager, machines, asManagers, progress), "did not join");
+        skipped.accept(joiner.join(manager, machines, asManagers, progress), "did not join");
         if (asManagers) {
             for (Machine machine : machines) {
                 markRole(machine.name(), true);

@@ -3,12 +3,13 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.machines.node.NodeProvisioning;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
 import belt.provision.EngineOptions;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.SystemRelease;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,12 @@ import java.util.Set;
 
 /// Collects the machines of several steps and provisions them in parallel. Not thread-safe.
 public final class ProvisioningBatch {
+    /// An older machine that does not accept SSH connections is not waited for.
+    private static final Duration MAX_BOOT = Duration.ofMinutes(10);
+
     private final Inventory inventory;
+    private final SkippedWorkers skipped;
+    private final InstantSource clock;
     private final NodeProvisioning provisioning;
     private final Progress progress;
     private final String again;
@@ -28,7 +34,14 @@ public final class ProvisioningBatch {
 
     /// @param again the command that applies the file once it is corrected
     ProvisioningBatch(
-            Inventory inventory, NodeProvisioning provisioning, Progress progress, String again) {
+            Inventory inventory,
+            NodeProvisioning provisioning,
+            SkippedWorkers skipped,
+            InstantSource clock,
+            Progress progress,
+            String again) {
+        this.skipped = skipped;
+        this.clock = clock;
         this.inventory = inventory;
         this.provisioning = provisioning;
         this.progress = progress;
@@ -53,11 +66,18 @@ public final class ProvisioningBatch {
         if (pending.isEmpty()) {
             return;
         }
-        List<Machine> machines = inventory.require(List.copyOf(pending));
+        List<String> names = List.copyOf(pending);
         pending.clear();
+        skipped.accept(
+                SshCheck.run(inventory.require(names).stream().filter(this::shouldBeUp).toList()),
+                "are not responding");
+        List<Machine> machines = inventory.require(skipped.without(names));
+        if (machines.isEmpty()) {
+            return;
+        }
         progress.expect(machines.size());
         try {
-            OutcomeSummary.require(
+            skipped.accept(
                     provisioning
                             .withSystems(systems)
                             .withEngines(name -> engines.getOrDefault(name, EngineOptions.NONE))
@@ -68,5 +88,11 @@ public final class ProvisioningBatch {
                     ? ServerCheck.inFile(e, "", again)
                     : e;
         }
+    }
+
+    private boolean shouldBeUp(Machine machine) {
+        return skipped.maySkip(machine.name())
+                && skipped.wasRunning(machine.name())
+                && machine.createdAt().plus(MAX_BOOT).isBefore(clock.instant());
     }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tests where a file's services answer.
 public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
@@ -51,21 +52,26 @@ public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
     ///
     /// @param published TCP ports by their service
     /// @param machines the nodes, the one first whose address is to be shown
-    public List<Answers> ask(Map<String, List<Integer>> published, List<Machine> machines)
+    /// @param skipped the names of machines that are known to be broken
+    public List<Answers> ask(
+            Map<String, List<Integer>> published, List<Machine> machines, Set<String> skipped)
             throws InterruptedException {
+        List<Machine> asked =
+                machines.stream()
+                        .filter(each -> !skipped.contains(each.name()))
+                        .limit(MAX_NODES)
+                        .toList();
         var jobs = new ArrayList<Fanout.Job<Answers>>();
         for (Map.Entry<String, List<Integer>> service : published.entrySet()) {
             for (int port : service.getValue()) {
                 jobs.add(
                         new Fanout.Job<>(
-                                service.getKey(), () -> ask(service.getKey(), port, machines)));
+                                service.getKey(),
+                                () -> ask(service.getKey(), port, asked, machines.size())));
             }
         }
         var translated = new TranslatedServers(cluster);
-        boolean tunnels =
-                machines.stream()
-                        .limit(MAX_NODES)
-                        .anyMatch(each -> translated.find(each).isPresent());
+        boolean tunnels = asked.stream().anyMatch(each -> translated.find(each).isPresent());
         int parallel =
                 tunnels ? MAX_LOGINS : MAX_CONNECTIONS / Math.clamp(machines.size(), 1, MAX_NODES);
         List<Outcome<Answers>> outcomes = new Fanout(parallel).run(jobs);
@@ -76,9 +82,8 @@ public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
     /// @param inside whether the node was asked through SSH
     private record Result(PortProbe.Answer answer, boolean inside) {}
 
-    private Answers ask(String service, int port, List<Machine> machines)
+    private Answers ask(String service, int port, List<Machine> asked, int nodes)
             throws InterruptedException {
-        List<Machine> asked = machines.subList(0, Math.min(MAX_NODES, machines.size()));
         List<Fanout.Job<Result>> jobs =
                 asked.stream()
                         .map(machine ->
@@ -103,7 +108,7 @@ public record PublishedPorts(ClusterState cluster, ClusterSsh ssh) {
                 }
             }
         }
-        return new Answers(service, port, http, places, inside, silent, machines.size());
+        return new Answers(service, port, http, places, inside, silent, nodes);
     }
 
     /// A router in front of a server may pass nothing but its SSH port.

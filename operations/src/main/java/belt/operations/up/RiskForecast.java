@@ -169,6 +169,8 @@ record RiskForecast(
                 case UpStep.RemoveNode(var name, _, _) -> leaving.add(name);
                 case UpStep.ChangeRole(var name, _, var manager) when !manager -> leaving.add(name);
                 case UpStep.Join(_, var manager) when !manager -> {}
+                case UpStep.Repair(var names) when areWorkers(names, nodes) -> {}
+                case UpStep.StartMachines(var names) when areWorkers(names, nodes) -> {}
                 case UpStep.Join _,
                         UpStep.ChangeRole _,
                         UpStep.StartMachines _,
@@ -179,6 +181,12 @@ record RiskForecast(
             }
         }
         return Managers.of(nodes).lossAfter(leaving);
+    }
+
+    private static boolean areWorkers(List<String> names, MachineNodes nodes) {
+        return names.stream()
+                .flatMap(name -> nodes.findOfMachine(name).stream())
+                .noneMatch(NodeSummary::manager);
     }
 
     private static <T> Stream<T> only(Class<T> kind, List<?> steps) {

@@ -1,8 +1,11 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
+import belt.client.NodeQuery;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
+import belt.client.SessionClient;
+import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.Role;
@@ -20,6 +23,7 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.image.HelloImage;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +40,7 @@ import java.util.stream.Collectors;
 public record StateReader(
         ClusterState cluster, MachineListing listing, Apis apis, InstantSource clock) {
     private static final int MAX_PARALLEL = 32;
+    private static final Duration IMAGE_TIMEOUT = Duration.ofSeconds(3);
 
     /// @param file determines what has to be read
     /// @param hello whether a service runs the image `hello`
@@ -47,25 +52,20 @@ public record StateReader(
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)
                         .toList();
-        List<Apis.Reached> answering = apis.answering(active);
-        List<String> names = answering.stream().map(each -> each.machine().name()).toList();
-        Optional<ClusterClient> manager =
-                answering.stream()
-                        .filter(Apis.Reached::manager)
-                        .map(Apis.Reached::client)
-                        .findFirst();
-        Optional<MachineNodes> mapping =
-                manager.map(client -> apis.machineNodes(client.nodes().list()));
-        if (save && mapping.isPresent()) {
-            recordMissingIds(mapping.get(), answering);
+        MachineSurvey survey = MachineSurvey.of(cluster, apis, file, active, save);
+        List<Apis.Reached> answering = survey.reached();
+        List<String> names = survey.working().stream().map(Machine::name).toList();
+        Optional<ClusterClient> manager = survey.manager();
+        if (save && manager.isPresent()) {
+            recordMissingIds(survey.nodes(), answering);
         }
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
                 made(file, machines),
                 names,
                 outdated(answering),
-                withoutHello(file, hello, answering),
-                mapping.map(each -> nodes(each, answering)).orElse(Map.of()),
+                hello ? withoutHello(file, survey) : List.of(),
+                nodes(survey.nodes(), answering),
                 manager.map(StateReader::services).orElse(Map.of()));
     }
 
@@ -142,29 +142,45 @@ public record StateReader(
                 .toList();
     }
 
-    /// Names of machines whose engine lacks the image `hello`, if a service runs it.
-    private static List<String> withoutHello(
-            ClusterFile file, boolean hello, List<Apis.Reached> answering)
+    /// Names of machines whose engine lacks the image `hello`. Machines that cannot tell are left out.
+    private List<String> withoutHello(ClusterFile file, MachineSurvey survey)
             throws InterruptedException {
-        if (!hello) {
-            return List.of();
-        }
-        var jobs = new ArrayList<Fanout.Job<Boolean>>();
-        for (Apis.Reached each : answering) {
-            Machine machine = each.machine();
-            if (HelloSource.isFor(machine) && file.names().contains(machine.name())) {
-                jobs.add(
-                        new Fanout.Job<>(
-                                machine.name(),
-                                () -> each.client().images().has(HelloImage.REFERENCE)));
-            }
-        }
-        return new Fanout(MAX_PARALLEL)
-                .run(jobs).stream()
-                        .filter(outcome ->
-                                outcome instanceof Outcome.Done<Boolean>(_, var has) && !has)
-                        .map(Outcome::node)
+        Set<String> named = Set.copyOf(file.names());
+        List<Machine> machines =
+                survey.working().stream()
+                        .filter(each -> HelloSource.isFor(each) && named.contains(each.name()))
                         .toList();
+        NodeQuery<String> query = NodeQuery.imageId(HelloImage.REFERENCE);
+        var questions = new HashMap<String, SessionClient.Question<String>>();
+        for (Machine machine : machines) {
+            survey.nodes()
+                    .findOfMachine(machine.name())
+                    .ifPresent(node ->
+                            questions.put(
+                                    machine.name(),
+                                    new SessionClient.Question<>(node.id(), query)));
+        }
+        survey.reached().forEach(each -> questions.remove(each.machine().name()));
+        var outcomes = new HashMap<String, Outcome<String>>();
+        survey.manager()
+                .ifPresent(manager ->
+                        manager.sessions()
+                                .ask(questions, IMAGE_TIMEOUT)
+                                .forEach((name, answer) -> outcomes.put(name, answer.outcome())));
+        List<Fanout.Job<String>> rest =
+                machines.stream()
+                        .filter(each -> !outcomes.containsKey(each.name()))
+                        .map(each -> new Fanout.Job<>(each.name(), () -> apis.of(each).ask(query)))
+                        .toList();
+        new Fanout(MAX_PARALLEL)
+                .run(rest)
+                .forEach(outcome -> outcomes.put(outcome.node(), outcome));
+        return machines.stream()
+                .map(Machine::name)
+                .filter(name ->
+                        outcomes.get(name)
+                                instanceof Outcome.Failed<String>(_, BeltException.NotFound _))
+                .toList();
     }
 
     /// The record of a machine that has left does not count: the machine has to join again.

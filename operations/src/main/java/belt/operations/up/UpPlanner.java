@@ -5,6 +5,7 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.provider.Machine;
@@ -72,11 +73,11 @@ public final class UpPlanner {
                         .flatMap(group -> group.names().stream())
                         .filter(name -> isFresh(name, currentState))
                         .toList();
-        List<UpStep> others = nodes(byOwn.getOrDefault(false, List.of()), currentState);
+        List<UpStep> others = nodes(file, byOwn.getOrDefault(false, List.of()), currentState);
         if (servers.isEmpty() || others.stream().noneMatch(UpStep.MakeMachines.class::isInstance)) {
-            return nodes(groups, currentState);
+            return nodes(file, groups, currentState);
         }
-        var steps = new ArrayList<>(nodes(own, currentState));
+        var steps = new ArrayList<>(nodes(file, own, currentState));
         steps.add(
                 new UpStep.CheckServers(
                         file, servers, Stream.concat(steps.stream(), others.stream()).toList()));
@@ -85,10 +86,11 @@ public final class UpPlanner {
     }
 
     private static List<UpStep> nodes(
-            List<ClusterFile.Machines> groups, CurrentState currentState) {
+            ClusterFile file, List<ClusterFile.Machines> groups, CurrentState currentState) {
         var steps = new ArrayList<UpStep>();
         groups.forEach(group -> machines(group, currentState, steps));
-        groups.forEach(group -> provision(group, currentState, steps));
+        groups.forEach(
+                group -> provision(group, currentState, isOutOfSight(file, currentState), steps));
         return steps;
     }
 
@@ -156,7 +158,10 @@ public final class UpPlanner {
     }
 
     private static void provision(
-            ClusterFile.Machines group, CurrentState currentState, List<UpStep> steps) {
+            ClusterFile.Machines group,
+            CurrentState currentState,
+            boolean managersSilent,
+            List<UpStep> steps) {
         var fresh = new ArrayList<String>();
         var broken = new ArrayList<String>();
         var outdated = new ArrayList<String>();
@@ -166,6 +171,11 @@ public final class UpPlanner {
             boolean answers = currentState.provisioned().contains(name);
             if (machine != null && StoppedMachines.isRecorded(machine)) {
                 continue; // starting it restores it completely
+            }
+            if (machine != null
+                    && machine.labels().containsKey(MachineLabels.AUTOSCALED)
+                    && managersSilent) {
+                continue; // it has no API port, so only a manager can tell whether it works
             }
             if (isFresh(name, currentState) && !answers) {
                 fresh.add(name);

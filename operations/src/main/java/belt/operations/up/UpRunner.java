@@ -7,10 +7,11 @@ import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.membership.tracking.OperationRecorder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Executes the steps of a plan in order. It decides only what runs in parallel, and what has to
 /// wait for the stacks.
@@ -20,10 +21,21 @@ public record UpRunner(
         Function<Progress, UpTarget> targets,
         Deployment deployment,
         ClaimReassigner claims,
+        SkippedWorkers skipped,
+        WorkerRepairs repairs,
         OperationRecorder recorder,
         StopRequest stop,
         Supplier<Progress> display) {
     public void run(Comparison plan) throws InterruptedException {
+        try {
+            apply(plan);
+            repairs.finish(stop);
+        } finally {
+            repairs.join();
+        }
+    }
+
+    private void apply(Comparison plan) throws InterruptedException {
         if (plan.stacksFirst()) {
             deployStacks(plan, List.of());
         }
@@ -33,6 +45,7 @@ public record UpRunner(
                 recorder.run(shown, progress -> execute(steps, targets.apply(progress)));
             }
         }
+        repairs.start();
         List<Relocation.Reassignment> reassignments = plan.risks().relocation().reassignments();
         claims.run(
                 reassignments.stream()
@@ -64,24 +77,31 @@ public record UpRunner(
     }
 
     private void execute(List<UpStep> steps, UpTarget target) throws InterruptedException {
-        for (UpStep step : steps) {
+        var restored = new ArrayList<String>();
+        for (UpStep planned : steps) {
+            UpStep step =
+                    planned instanceof UpStep.Repair repair ? repairs.takeWorkers(repair) : planned;
             if (!(step instanceof UpStep.Provisioning)) {
                 target.provisioning().flush();
             }
             stop.check();
-            step.execute(target);
+            switch (step) {
+                case UpStep.StartMachines(var names) -> restored.addAll(names);
+                case UpStep.Repair(var names) -> restored.addAll(names);
+                case UpStep.Deploy _ -> repairs.start();
+                // These restart the workers, or move tasks to them.
+                case UpStep.ConfigureEngines _, UpStep.RemoveNode _, UpStep.RemoveMachines _ ->
+                        repairs.finish(stop);
+                default -> {}
+            }
+            Optional<UpStep> possible = skipped.narrow(step);
+            if (possible.isPresent()) {
+                possible.get().execute(target);
+            }
         }
         target.provisioning().flush();
         // Last, because a leader may need managers from several steps.
-        List<String> restored =
-                steps.stream()
-                        .flatMap(step ->
-                                switch (step) {
-                                    case UpStep.StartMachines(var names) -> names.stream();
-                                    case UpStep.Repair(var names) -> names.stream();
-                                    default -> Stream.<String>empty();
-                                })
-                        .toList();
+        restored.removeAll(skipped.names());
         if (!restored.isEmpty()) {
             target.members().readmit(restored);
         }

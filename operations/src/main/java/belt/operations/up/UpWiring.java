@@ -80,12 +80,32 @@ public final class UpWiring {
             ComposePart compose,
             Deployment deployment,
             Quote quote,
+            SkippedWorkers skipped,
             OperationRecorder recorder,
             Supplier<Progress> display) {
         return new UpRunner(
-                progress -> target(file, compose, deployment, quote, recorder.command(), progress),
+                progress ->
+                        target(
+                                file,
+                                compose,
+                                deployment,
+                                quote,
+                                skipped,
+                                recorder.command(),
+                                progress),
                 deployment,
                 applications.claimReassigner(),
+                skipped,
+                new WorkerRepairs(
+                        context.cluster().inventory(),
+                        () ->
+                                machines.provisioning(Progress.NONE)
+                                        .withRunningMachines()
+                                        .withHello(compose.runsHello()),
+                        () -> membership.expiredNodes(Progress.NONE),
+                        access.apis(),
+                        skipped,
+                        context.out()),
                 recorder,
                 context.interrupts(),
                 display);
@@ -96,6 +116,7 @@ public final class UpWiring {
             ComposePart compose,
             Deployment deployment,
             Quote quote,
+            SkippedWorkers skipped,
             String again,
             Progress progress) {
         Apis apis = access.apis();
@@ -109,6 +130,7 @@ public final class UpWiring {
                         machines.power(progress),
                         machines.provisioning(progress),
                         membership.rollingNodeUpdate(progress),
+                        skipped,
                         progress,
                         quote,
                         again),
@@ -117,6 +139,8 @@ public final class UpWiring {
                         machines.provisioning(progress)
                                 .withRunningServers()
                                 .withHello(compose.runsHello()),
+                        skipped,
+                        context.environment().clock(),
                         progress,
                         again),
                 new ServerCheck(
@@ -133,6 +157,7 @@ public final class UpWiring {
                         apis,
                         membership.clusterInit(),
                         membership.joiner(),
+                        skipped,
                         membership.expiredNodes(progress),
                         nodes,
                         membership.evacuation(),

@@ -12,6 +12,7 @@ import belt.cli.command.PlanInputs;
 import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
+import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -154,7 +155,11 @@ final class Up implements Command {
             // without the lock: services may wait for machines that the autoscaler creates
             try (var _ = call.interrupts().during(call.again())) {
                 awaitServices(call, context, compose, applied.get());
+            } catch (BeltException e) {
+                UpRounds.warn(call, applied.get().skipped());
+                throw e;
             }
+            applied.get().skipped().requireNone();
         }
         return Exit.DONE;
     }
@@ -180,10 +185,17 @@ final class Up implements Command {
         }
         paths.report();
 
-        if (!applied.changed() && !call.out().structured()) {
+        if (!applied.changed() && applied.skipped().names().isEmpty() && !call.out().structured()) {
             call.out().line("nothing to do");
         }
-        UpSummary.show(call, applied.file(), compose, context, apis, applied.changed());
+        UpSummary.show(
+                call,
+                applied.file(),
+                compose,
+                context,
+                apis,
+                applied.changed(),
+                applied.skipped().names());
     }
 
     private static ClusterFile sized(

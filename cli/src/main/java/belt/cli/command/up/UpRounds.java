@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.stack.DeployRun;
+import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
@@ -18,6 +19,7 @@ import belt.operations.up.ClusterComparer;
 import belt.operations.up.Comparison;
 import belt.operations.up.ComposePart;
 import belt.operations.up.ReplacedNodes;
+import belt.operations.up.SkippedWorkers;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
@@ -31,8 +33,10 @@ import belt.provider.ProviderType;
 import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Plans, confirms and executes `belt up`. If no manager responds, the first plan only restores the
 /// machines, and a second round follows. Used once, by the command's thread.
@@ -41,8 +45,13 @@ final class UpRounds {
             "no manager is responding: any remaining changes will be shown and applied after these machines recover";
 
     /// @param joined the names of new nodes
+    /// @param skipped those of the last round, which retried the workers that failed earlier
     record Applied(
-            ClusterFile file, List<StackPlan> stacks, boolean changed, List<String> joined) {}
+            ClusterFile file,
+            List<StackPlan> stacks,
+            boolean changed,
+            List<String> joined,
+            SkippedWorkers skipped) {}
 
     /// Executes a confirmed plan. Tests whose machines do not boot execute only a part of it.
     @FunctionalInterface
@@ -60,6 +69,8 @@ final class UpRounds {
 
     /// Whether the cluster's folder is new and no step has begun.
     private boolean fresh;
+
+    private @Nullable SkippedWorkers lastSkipped;
 
     UpRounds(
             Call call,
@@ -121,31 +132,48 @@ final class UpRounds {
         var recorder =
                 new MembershipWiring(context)
                         .operationRecorder(call.again(), call.interrupts()::cancelled);
-        executor.run(
-                new UpWiring(context)
-                        .runner(
-                                file,
-                                compose,
-                                deployment,
-                                quote,
-                                recorder,
-                                () -> call.progress("up")),
-                plan);
+        var skipped = new SkippedWorkers(file, plan);
+        lastSkipped = skipped;
+        try {
+            executor.run(
+                    new UpWiring(context)
+                            .runner(
+                                    file,
+                                    compose,
+                                    deployment,
+                                    quote,
+                                    skipped,
+                                    recorder,
+                                    () -> call.progress("up")),
+                    plan);
+        } catch (BeltException e) {
+            warn(call, skipped);
+            throw e;
+        }
         executed.add(plan);
     }
 
+    /// Reports the skipped workers when another failure ends the command. They may be its cause.
+    static void warn(Call call, SkippedWorkers skipped) {
+        skipped.byReason()
+                .forEach((reason, names) ->
+                        call.out().warnOnce("skipped " + NameRanges.of(names) + ": " + reason));
+    }
+
     private Applied applied() {
+        SkippedWorkers skipped = Objects.requireNonNull(lastSkipped);
         return new Applied(
                 file,
                 executed.stream().flatMap(plan -> plan.stacks().stream()).toList(),
-                !executed.stream().allMatch(Comparison::isEmpty),
+                !executed.stream().allMatch(skipped::covers),
                 executed.stream()
                         .flatMap(plan -> plan.steps().stream())
                         .flatMap(step ->
                                 step instanceof UpStep.Join join
-                                        ? join.names().stream()
-                                        : Stream.empty())
-                        .toList());
+                                        ? skipped.without(join.names()).stream()
+                                        : Stream.<String>empty())
+                        .toList(),
+                skipped);
     }
 
     private Execution execution(Comparison plan, Deployment deployment, Quote quote) {

@@ -25,26 +25,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.Set;
 
 /// What `up` prints at its end: the nodes, the tasks, an address that answers, and what to try next.
 final class UpSummary {
     private UpSummary() {}
 
     /// @param changed whether anything was done
+    /// @param skipped the workers whose ports are not tested
     static void show(
             Call call,
             ClusterFile file,
             ComposePart compose,
             ClusterContext clusterContext,
             Apis apis,
-            boolean changed)
+            boolean changed,
+            Set<String> skipped)
             throws InterruptedException {
         ClusterClient manager = apis.manager().client();
 
         PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
         List<Machine> machines = machines(file, clusterContext);
         if (call.out().structured()) {
-            List<PublishedPorts.Answers> answers = ports.ask(compose.published(), machines);
+            List<PublishedPorts.Answers> answers =
+                    ports.ask(compose.published(), machines, skipped);
             List<String> names = compose.allServices();
             call.out()
                     .one(
@@ -87,7 +91,7 @@ final class UpSummary {
             }
         }
         call.out().line("");
-        PortReport.show(call, ports.ask(compose.published(), machines));
+        PortReport.show(call, ports.ask(compose.published(), machines, skipped));
         RouteReport.show(call, apis, compose.allServices());
         call.out().next("belt service ls");
     }

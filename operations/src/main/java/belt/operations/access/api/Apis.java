@@ -152,6 +152,11 @@ public final class Apis implements Connections.Kept {
         return pings.answering(machines);
     }
 
+    /// As {@link #answering}, for machines that are probably broken: each gets only a few seconds.
+    public List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
+        return pings.answeringPromptly(machines);
+    }
+
     /// The machine that a docker command about the cluster goes to. For the active one only the connection is tested:
     /// docker itself reports the rest.
     public Machine forCluster() throws InterruptedException {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /// Pings machines to find out which of them respond, and in which role. Holds no state of its own.
 final class NodePings {
@@ -62,11 +63,22 @@ final class NodePings {
     }
 
     List<Reached> answering(List<Machine> machines) throws InterruptedException {
+        return answering(machines, clients::briefPatience, MAX_PARALLEL);
+    }
+
+    List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
+        Patience prompt = Patience.of(Duration.ofSeconds(1), Duration.ofSeconds(3));
+        return answering(machines, _ -> prompt, ClusterClient.MAX_CONCURRENT_REQUESTS);
+    }
+
+    private List<Reached> answering(
+            List<Machine> machines, Function<Machine, Patience> patience, int parallel)
+            throws InterruptedException {
         if (machines.isEmpty() || !clients.certificate().isAvailable()) {
             return List.of();
         }
         var reached = new ArrayList<Reached>();
-        for (Outcome<Reached> outcome : new Fanout(MAX_PARALLEL).run(pings(machines))) {
+        for (Outcome<Reached> outcome : new Fanout(parallel).run(pings(machines, patience))) {
             switch (outcome) {
                 case Outcome.Done<Reached>(_, var value) -> reached.add(value);
                 case Outcome.Failed<Reached>(var node, var problem) ->
@@ -77,12 +89,12 @@ final class NodePings {
         return reached;
     }
 
-    private List<Fanout.Job<Reached>> pings(List<Machine> machines) {
+    private List<Fanout.Job<Reached>> pings(
+            List<Machine> machines, Function<Machine, Patience> patience) {
         return machines.stream()
                 .map(machine ->
                         new Fanout.Job<>(
-                                machine.name(),
-                                () -> pinged(machine, clients.briefPatience(machine))))
+                                machine.name(), () -> pinged(machine, patience.apply(machine))))
                 .toList();
     }
 

@@ -200,6 +200,14 @@ public final class CertificateInspector {
                 .toList();
     }
 
+    /// Whether the machine's address has changed since its recorded API certificate was issued.
+    public static boolean hasMoved(ClusterState cluster, Machine machine) {
+        X509Certificate stored = read(cluster.serverCertificate(machine.name()));
+        return stored != null
+                && !machine.addresses().isEmpty()
+                && !names(stored).contains(machine.addresses().getFirst());
+    }
+
     private static boolean expiresSoon(Path certificate, Instant now) {
         try {
             return CertificateDates.find(Files.readString(certificate))

@@ -70,10 +70,7 @@ final class ProbeBatch {
                     new Fanout.Job<>(
                             "leader",
                             () -> {
-                                List<Integer> numbers = List.copyOf(relayed.keySet());
-                                leader.ask(List.copyOf(relayed.values()), timeout)
-                                        .forEach((index, answer) ->
-                                                answers.put(numbers.get(index), answer));
+                                answers.putAll(leader.ask(relayed, timeout));
                                 return true;
                             }));
         }

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Turns machines into nodes: engine, certificates, bundle, kernel settings, beltd. Running it again does what is left.
@@ -60,7 +61,7 @@ public final class NodeProvisioning {
     private boolean hello;
     private boolean keepVersions;
     private boolean restart;
-    private boolean serversRun;
+    private Predicate<Machine> booted = _ -> false;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
     private Function<String, EngineOptions> engineOptions = _ -> EngineOptions.NONE;
@@ -144,7 +145,14 @@ public final class NodeProvisioning {
     /// Does not wait for own servers to start: one that does not answer more likely has a wrong address.
     public NodeProvisioning withRunningServers() {
         NodeProvisioning changed = copy();
-        changed.serversRun = true;
+        changed.booted = Nodes::isExternal;
+        return changed;
+    }
+
+    /// Does not wait for any machine to start.
+    public NodeProvisioning withRunningMachines() {
+        NodeProvisioning changed = copy();
+        changed.booted = _ -> true;
         return changed;
     }
 
@@ -171,7 +179,7 @@ public final class NodeProvisioning {
         copy.hello = hello;
         copy.keepVersions = keepVersions;
         copy.restart = restart;
-        copy.serversRun = serversRun;
+        copy.booted = booted;
         copy.system = system;
         copy.systems = systems;
         copy.engineOptions = engineOptions;
@@ -229,7 +237,7 @@ public final class NodeProvisioning {
                                                     facts,
                                                     ca,
                                                     freshCertificates)),
-                            !(serversRun && Nodes.isExternal(machine)),
+                            !booted.test(machine),
                             !Nodes.isExternal(machine)));
         }
 

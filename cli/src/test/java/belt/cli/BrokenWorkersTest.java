@@ -1,0 +1,179 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.cli.command.Exit;
+import belt.client.NodeInfo;
+import belt.client.NodeQuery;
+import belt.client.SessionClient;
+import belt.client.SessionClient.Question;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `up` and `doctor` ask the manager about workers, and `up` continues without the broken ones.
+@Tag("slow")
+class BrokenWorkersTest {
+    private static final String MANAGER = "127.99.0.1";
+    private static final String WORKERS = "{name: 'node[2:3]'}";
+
+    @AutoClose private static HostedCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = HostedCluster.start(4, "swarm join node1 'node[2:3]'");
+    }
+
+    @AfterEach
+    void restore() {
+        cluster.hosts().all().stream()
+                .filter(host -> !host.isOn())
+                .forEach(host -> host.switchOn());
+        cluster.await("all sessions", () -> cluster.api().sessions().missing().isEmpty());
+        cluster.hosts().nodes().awaitReady();
+    }
+
+    private static void write(String workers, String service) throws IOException {
+        Files.writeString(
+                cluster.folder().resolve("belt.yaml"),
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, "
+                        + workers
+                        + "]\ncompose: compose.yaml\n");
+        Files.writeString(
+                cluster.folder().resolve("compose.yaml"),
+                "name: shop\nservices:\n  "
+                        + service
+                        + ":\n    image: registry.invalid/app\n    deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role==manager]}}\n");
+    }
+
+    private static Set<String> contactedBy(String command) {
+        return cluster.hosts().contactedDuring(() -> cluster.belt(command));
+    }
+
+    private static void awaitDisconnected(int nodes) {
+        cluster.await("lost sessions", () -> cluster.api().sessions().missing().size() == nodes);
+    }
+
+    @Test
+    void deploymentsContactNoHealthyWorker() throws IOException {
+        write(WORKERS, "first");
+        assertThat(contactedBy("up")).containsExactly(MANAGER);
+        assertThat(contactedBy("up")).containsExactly(MANAGER);
+        write(WORKERS, "second");
+        assertThat(contactedBy("stack deploy shop")).containsExactly(MANAGER);
+    }
+
+    @Test
+    void deploysAndLabelsWithoutDeadWorkersAndRetriesOnlyThem() throws IOException {
+        cluster.host("node2").switchOff();
+        cluster.host("node3").switchOff();
+        awaitDisconnected(2);
+        write("{name: 'node[2:3]', labels: {zone: a}}", "third");
+
+        assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err)
+                .contains("skipped 2 of 3 nodes", "node2, node3: ");
+        assertThat(cluster.api().services().list())
+                .anyMatch(each -> each.name().endsWith("_third") && each.running() == 1);
+        assertThat(cluster.labels("node2")).containsEntry("zone", "a");
+        assertThat(cluster.belt("up --plan").out.lines().filter(line -> line.matches("[-+~] .*")))
+                .singleElement()
+                .asString()
+                .contains("node2, node3", "repair");
+
+        restore();
+        assertThat(cluster.belt("up").out).contains("nothing to do");
+    }
+
+    @Test
+    void repairsAWorkerWhoseDaemonHasStopped() throws IOException {
+        write(WORKERS, "fourth");
+        cluster.host("node2").stopBeltd();
+        awaitDisconnected(1);
+        assertThat(cluster.belt("up").err).contains("repairing node2");
+        assertThat(cluster.api("node2").ping().worker()).isTrue();
+    }
+
+    @Test
+    void skipsAWorkerThatCannotJoinButNotAManager() throws IOException {
+        cluster.hosts().nodes().node("node4").init();
+        write(WORKERS + ", {name: node4, labels: {zone: b}}", "fifth");
+        assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err)
+                .contains("node4: is in another cluster");
+        assertThat(cluster.api("node1").services().list())
+                .anyMatch(each -> each.name().endsWith("_fifth"));
+
+        write(WORKERS + ", {name: node4, role: manager}", "sixth");
+        cluster.belt(Exit.CONFLICT, "up");
+        assertThat(cluster.api("node1").services().list())
+                .noneMatch(each -> each.name().endsWith("_sixth"));
+        cluster.api("node4").membership().leave(true);
+    }
+
+    /// The nodes of this cluster have no networks, which only they can report.
+    @Test
+    void doctorAsksAWorkerWithoutApiCertificateThroughTheLeader() throws IOException {
+        var certificate = cluster.folder().resolve(".belt/demo/certs/server/node3.pem");
+        var aside = Files.move(certificate, cluster.folder().resolve("node3.pem"));
+        try {
+            assertThat(
+                            cluster.hosts()
+                                    .contactedDuring(() ->
+                                            assertThat(
+                                                            cluster.belt(
+                                                                            Exit.FAILED,
+                                                                            "doctor node3")
+                                                                    .out)
+                                                    .contains(
+                                                            "node3: this node does not participate")))
+                    .containsExactly(MANAGER);
+        } finally {
+            Files.move(aside, certificate);
+        }
+    }
+
+    @Test
+    void theLeaderRelaysQueriesAndGivesUpOnANodeThatHangs() {
+        String id = cluster.node("node2").id();
+        NodeQuery<String> ownId = NodeQuery.info().map(NodeInfo::id);
+        var release = new CompletableFuture<Boolean>();
+        cluster.hosts()
+                .observe(request -> {
+                    if (request.contains("/images/slow")) {
+                        release.join();
+                    }
+                });
+        SessionClient leader = cluster.api().sessions();
+        try {
+            var answers =
+                    leader.ask(
+                            List.of(
+                                    new Question<>(id, NodeQuery.imageId("slow")),
+                                    new Question<>(id, ownId),
+                                    new Question<>("gone", ownId)),
+                            Duration.ofSeconds(2));
+            assertThat(answers.get(0)).asString().contains("did not respond");
+            assertThat(answers.get(1))
+                    .extracting(SessionClient.Answer::outcome)
+                    .isEqualTo(new Outcome.Done<>(id, id));
+            assertThat(answers.get(2)).asString().contains("is not connected");
+        } finally {
+            release.complete(true);
+        }
+        assertThatThrownBy(() ->
+                        leader.ask(
+                                List.of(new Question<>(id, NodeQuery.imageId("a/b"))),
+                                Duration.ofSeconds(1)))
+                .isInstanceOf(BeltException.InvalidInput.class);
+    }
+}
