@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +73,16 @@ class BrokenWorkersTest {
         assertThat(contactedBy("up")).containsExactly(MANAGER);
         write(WORKERS, "second");
         assertThat(contactedBy("stack deploy shop")).containsExactly(MANAGER);
+
+        Files.writeString(
+                cluster.folder().resolve("agent.yaml"),
+                "services: {agent: {image: hello, deploy: {mode: global}}}");
+        String wait = "compose -p site -f agent.yaml up --wait";
+        cluster.belt(wait); // one node inspects the new image
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+        assertThat(contactedBy(wait)).containsExactly(MANAGER);
+        assertThat(requests).filteredOn(each -> each.startsWith("GET /containers/")).hasSize(3);
     }
 
     @Test

@@ -24,6 +24,7 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
                     "This node is not a swarm manager. It has been demoted or removed.");
         }
         if (exchange.header(LeaderForwarder.COMMAND) == null
+                || exchange.path().equals("/belt/v1/sessions/query")
                 || exchange.header(LeaderForwarder.AUTHOR) != null) {
             api.answer(exchange);
             return;

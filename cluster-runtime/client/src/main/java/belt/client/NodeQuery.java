@@ -30,6 +30,12 @@ public final class NodeQuery<T> {
         return new NodeQuery<>("/belt/v1/node", NodeInfo::of);
     }
 
+    public static NodeQuery<ContainerDetails> container(TaskSummary task) {
+        return new NodeQuery<>(
+                "/containers/" + ApiRequests.word(task.containerId()) + "/json",
+                ContainerDetails::of);
+    }
+
     /// The ID of an image; fails with `NotFound` if the node does not have it.
     ///
     /// @param reference a name without slashes, and a tag

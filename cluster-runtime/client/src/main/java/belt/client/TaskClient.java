@@ -151,10 +151,4 @@ public final class TaskClient {
     private static String portPath(String task, int port) {
         return "/belt/v1/tasks/" + word(task) + "/ports/" + port;
     }
-
-    /// The container of a task that runs on this client's node.
-    public Optional<ContainerDetails> findContainer(TaskSummary task) {
-        return api.find("/containers/" + word(task.containerId()) + "/json")
-                .map(ContainerDetails::of);
-    }
 }

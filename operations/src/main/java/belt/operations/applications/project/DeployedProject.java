@@ -1,9 +1,12 @@
 package belt.operations.applications.project;
 
+import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.ContainerDetails;
+import belt.client.NodeQuery;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
+import belt.client.SessionClient;
 import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -14,7 +17,6 @@ import belt.core.Outcome;
 import belt.core.StackLabel;
 import belt.model.ContainerReuse;
 import belt.model.ContainerSpec;
-import belt.model.NodeState;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
@@ -29,6 +31,7 @@ import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.service.TaskName;
 import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -195,29 +198,53 @@ public final class DeployedProject {
                                 .map(NodeSummary::hostname)
                                 .distinct()
                                 .toList());
-        var jobs = new ArrayList<Fanout.Job<Optional<ContainerDetails>>>();
+        var outcomes = new HashMap<>(inspectThroughLeader(manager, running));
+        var jobs = new ArrayList<Fanout.Job<ContainerDetails>>();
         for (TaskSummary task : running) {
             nodes.find(task.nodeId())
-                    .filter(node -> node.state() != NodeState.DOWN)
+                    .filter(_ -> !outcomes.containsKey(task.id()))
                     .ifPresent(node ->
                             jobs.add(
                                     new Fanout.Job<>(
                                             task.id(),
                                             () ->
                                                     apis.ofNode(node, machines)
-                                                            .tasks()
-                                                            .findContainer(task))));
+                                                            .ask(NodeQuery.container(task)))));
         }
+        new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS)
+                .run(jobs)
+                .forEach(outcome -> outcomes.put(outcome.node(), outcome));
         var containers = new HashMap<String, ContainerDetails>();
-        for (var outcome : new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs)) {
+        outcomes.forEach((task, outcome) -> {
             switch (outcome) {
-                case Outcome.Done(var task, var found) ->
-                        found.ifPresent(container -> containers.put(task, container));
-                case Outcome.Failed(var task, var problem) ->
+                case Outcome.Done(_, var container) -> containers.put(task, container);
+                case Outcome.Failed(_, var problem) ->
                         out.detail("cannot inspect task " + task + ": " + problem.getMessage());
             }
-        }
+        });
         return containers;
+    }
+
+    /// Returns the responses by task ID, without those that did not reach the leader. A single node is cheaper to ask directly.
+    private static Map<String, Outcome<ContainerDetails>> inspectThroughLeader(
+            ClusterClient manager, List<TaskSummary> tasks) {
+        var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
+        if (tasks.stream().map(TaskSummary::nodeId).distinct().count() > 1) {
+            var questions = new HashMap<String, SessionClient.Question<ContainerDetails>>();
+            tasks.forEach(task ->
+                    questions.put(
+                            task.id(),
+                            new SessionClient.Question<>(
+                                    task.nodeId(), NodeQuery.container(task))));
+            manager.sessions()
+                    .ask(questions, Duration.ofSeconds(5))
+                    .forEach((task, answer) -> outcomes.put(task, answer.outcome()));
+            outcomes.values()
+                    .removeIf(outcome ->
+                            outcome instanceof Outcome.Failed<ContainerDetails>(_, var problem)
+                                    && problem.code() == ClientProblem.UNREACHABLE);
+        }
+        return outcomes;
     }
 
     /// Warns about services that have exited, and about differences from Compose.
