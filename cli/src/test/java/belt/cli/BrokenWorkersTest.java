@@ -10,6 +10,7 @@ import belt.client.SessionClient;
 import belt.client.SessionClient.Question;
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.model.Availability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,18 +109,35 @@ class BrokenWorkersTest {
     }
 
     @Test
-    void repairsAWorkerWhoseDaemonHasStopped() throws IOException {
+    void deploysWhileTheRepairOfAWorkerHangs() throws IOException {
         write(WORKERS, "fourth");
         cluster.host("node2").stopBeltd();
         awaitDisconnected(1);
+        var deployed = new AtomicBoolean();
+        var frozen = new CompletableFuture<Boolean>();
+        // The machine runs no command until the service exists.
+        Thread.ofVirtual()
+                .start(() -> {
+                    synchronized (cluster.host("node2")) {
+                        frozen.complete(true);
+                        cluster.await(
+                                "the service",
+                                () ->
+                                        cluster.api().services().list().stream()
+                                                .anyMatch(each -> each.name().endsWith("_fourth")));
+                        deployed.set(true);
+                    }
+                });
+        frozen.join();
         assertThat(cluster.belt("up").err).contains("repairing node2");
+        assertThat(deployed).isTrue();
         assertThat(cluster.api("node2").ping().worker()).isTrue();
     }
 
     @Test
-    void skipsAWorkerThatCannotJoinButNotAManager() throws IOException {
+    void skipsAWorkerThatCannotJoinButNeitherAManagerNorAReplacement() throws IOException {
         cluster.hosts().nodes().node("node4").init();
-        write(WORKERS + ", {name: node4, labels: {zone: b}}", "fifth");
+        write(WORKERS + ", {name: node4, labels: {zone: b}, availability: pause}", "fifth");
         assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err)
                 .contains("node4: is in another cluster");
         assertThat(cluster.api("node1").services().list())
@@ -126,6 +145,10 @@ class BrokenWorkersTest {
 
         write(WORKERS + ", {name: node4, role: manager}", "sixth");
         cluster.belt(Exit.CONFLICT, "up");
+        write("{name: 'node[2:3]', availability: drain}, {name: node4}", "sixth");
+        cluster.belt(Exit.CONFLICT, "up");
+        assertThat(cluster.api("node1").nodes().list())
+                .allMatch(node -> node.availability() == Availability.ACTIVE);
         assertThat(cluster.api("node1").services().list())
                 .noneMatch(each -> each.name().endsWith("_sixth"));
         cluster.api("node4").membership().leave(true);

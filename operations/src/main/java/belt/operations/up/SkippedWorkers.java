@@ -6,6 +6,7 @@ import belt.core.NameRanges;
 import belt.core.NaturalOrder;
 import belt.core.Outcome;
 import belt.core.ShellWords;
+import belt.model.Availability;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -54,6 +55,11 @@ public final class SkippedWorkers {
                 case UpStep.Join join -> joining.addAll(join.names());
                 case UpStep.CheckServers check -> check.names().forEach(optional::remove);
                 case UpStep.RemoveNode _, UpStep.RemoveMachines _ -> evicts = true;
+                case UpStep.SetAvailability(var names, var availability, _) ->
+                        evicts |=
+                                availability == Availability.DRAIN
+                                        && names.stream()
+                                                .anyMatch(plan.currentState().nodes()::containsKey);
                 default -> {}
             }
         }
@@ -110,6 +116,10 @@ public final class SkippedWorkers {
                     ifAny(without(names), rest -> new UpStep.Join(rest, manager));
             case UpStep.ConfigureEngines(var names, var before, var after) ->
                     ifAny(without(names), rest -> new UpStep.ConfigureEngines(rest, before, after));
+            case UpStep.SetAvailability(var names, var availability, var declared) ->
+                    ifAny(
+                            members(names),
+                            rest -> new UpStep.SetAvailability(rest, availability, declared));
             case UpStep.SetLabels labels -> ifAny(members(List.of(labels.name())), _ -> step);
             default -> Optional.of(step);
         };

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.core.StopRequest;
+import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.relocation.ClaimReassigner;
@@ -91,6 +92,9 @@ public record UpRunner(
                 case UpStep.Deploy _ -> repairs.start();
                 // These restart the workers, or move tasks to them.
                 case UpStep.ConfigureEngines _, UpStep.RemoveNode _, UpStep.RemoveMachines _ ->
+                        repairs.finish(stop);
+                case UpStep.SetAvailability(_, var availability, _)
+                        when availability == Availability.DRAIN ->
                         repairs.finish(stop);
                 default -> {}
             }

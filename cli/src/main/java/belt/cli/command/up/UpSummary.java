@@ -24,8 +24,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// What `up` prints at its end: the nodes, the tasks, an address that answers, and what to try next.
 final class UpSummary {
