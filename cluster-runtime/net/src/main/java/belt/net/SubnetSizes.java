@@ -30,7 +30,9 @@ public record SubnetSizes(List<Cidr> pools, int maskLength, long nodes) {
         if (usual.isPresent()
                 && nodes > SMALL_CLUSTER
                 && (ingress || maskLength == DEFAULT_MASK_LENGTH)) {
-            for (int prefix = prefixForCluster(taken); prefix < usual.get().prefix(); prefix++) {
+            for (int prefix = prefixForCluster(ingress, taken);
+                    prefix < usual.get().prefix();
+                    prefix++) {
                 Optional<Cidr> larger = FreeRanges.first(pools, prefix, taken);
                 if (larger.isPresent()) {
                     return larger;
@@ -51,12 +53,12 @@ public record SubnetSizes(List<Cidr> pools, int maskLength, long nodes) {
                 .findFirst();
     }
 
-    /// Later networks need room too: the preferred size may take a sixteenth of the free addresses, and the required size half.
-    private int prefixForCluster(List<Cidr> taken) {
+    /// Later networks need room too: the preferred size may take only a small share of the free addresses, and the required size half.
+    private int prefixForCluster(boolean ingress, List<Cidr> taken) {
         long free = freeAddresses(taken);
         long size =
                 Math.max(
-                        Math.min(sizeFor(PREFERRED_PER_NODE), free / 16),
+                        Math.min(sizeFor(PREFERRED_PER_NODE), free / (ingress ? 16 : 128)),
                         Math.min(sizeFor(REQUIRED_PER_NODE), free / 2));
         return Integer.SIZE - Long.numberOfTrailingZeros(Long.highestOneBit(Math.max(1, size)));
     }

@@ -29,10 +29,10 @@ class SubnetSizesTest {
     }
 
     @Test
-    void eightyNetworksEachHoldAGlobalServiceInThePoolThatCloudsGet() {
+    void aHundredNetworksEachHoldAGlobalServiceInThePoolThatCloudsGet() {
         var sizes = new SubnetSizes(List.of(Cidr.parse("10.192.0.0/12")), 24, 3000);
         var taken = new ArrayList<Cidr>();
-        for (int i = 0; i < 80; i++) {
+        for (int i = 0; i < 100; i++) {
             Cidr subnet = sizes.findFree(i == 0, taken).orElseThrow();
             assertThat(subnet.size().longValue()).isGreaterThan(3000);
             taken.add(subnet);
