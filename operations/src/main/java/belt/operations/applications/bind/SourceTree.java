@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ final class SourceTree {
     private final Set<Path> mountPoints = new HashSet<>();
     private final Function<Path, Treatment> treatment;
     private final Set<Path> seeds = new TreeSet<>();
-    private final Map<Path, Object> changeTimes = new HashMap<>();
+    private final Map<Path, FileTime> changeTimes = new HashMap<>();
 
     /// @param root the bind's source, or a directory above or below it
     /// @param covered paths that other mounts cover; only their mount points are listed
@@ -168,7 +169,7 @@ final class SourceTree {
                             (int) stat.getOrDefault("uid", 0),
                             (int) stat.getOrDefault("gid", 0)));
             if (type == TarEntry.Type.FILE) {
-                changeTimes.put(path, stat.getOrDefault("ctime", ""));
+                changeTimes.put(path, (FileTime) Objects.requireNonNull(stat.get("ctime")));
             } else if (type == TarEntry.Type.DIRECTORY) {
                 try (Stream<Path> children = Files.list(path)) {
                     children.filter(child -> !covered.contains(child))
