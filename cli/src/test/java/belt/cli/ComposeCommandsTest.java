@@ -189,6 +189,18 @@ class ComposeCommandsTest {
         compose(5, "start");
     }
 
+    @Test
+    void aDeployedProjectWithAnUndefinedDependencyRemainsManageable() throws IOException {
+        write("web: {image: hello}");
+        compose(0, "up -d");
+        write("web: {image: hello, depends_on: [db]}");
+        compose(2, "config -q");
+        for (String command : List.of("ps", "logs", "stop", "start", "restart", "rm -f", "down")) {
+            compose(0, command);
+        }
+        assertThat(services()).isEmpty();
+    }
+
     private String containers() {
         return compose(0, "ps -a --format {{.ID}}");
     }

@@ -53,8 +53,6 @@ public enum Dialect {
         CONTAINER_ALIAS(COMPOSE),
         /// `service_started` does not wait for a health check.
         STARTED_WITHOUT_HEALTH(COMPOSE),
-        /// A required dependency on an undefined service is an error.
-        DEFINED_DEPENDENCIES(COMPOSE),
         /// `depends_on` alone decides whether a service is a job.
         JOBS_FROM_DEPENDENCIES(COMPOSE),
         /// Tasks start, fail and restart like standalone containers; see {@link TaskOption}.

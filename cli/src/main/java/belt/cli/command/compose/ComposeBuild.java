@@ -56,7 +56,7 @@ final class ComposeBuild implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
-        Compose compose = project.read(call, call.arguments());
+        Compose compose = project.readStrictly(call, call.arguments());
         compose.notices().forEach(call.out()::warn);
         Application application =
                 Application.read(

@@ -48,7 +48,7 @@ final class ComposeConfig implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        Compose compose = project.read(call, List.of());
+        Compose compose = project.readStrictly(call, List.of());
         compose.notices().forEach(call.out()::warn);
         if (call.has(services) || call.has(volumes)) {
             compose.keys(call.has(services) ? "services" : "volumes").forEach(call.out()::line);

@@ -56,7 +56,7 @@ final class ComposePull implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
-        Compose compose = project.read(call, call.arguments());
+        Compose compose = project.readStrictly(call, call.arguments());
         Set<String> named =
                 compose.serviceNames(
                         compose.name(),

@@ -87,7 +87,7 @@ final class DeployOptions {
         Application application;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call)) {
-            compose = project.read(call, targets);
+            compose = project.readStrictly(call, targets);
             overrides.accept(compose);
             compose.notices().forEach(call.out()::warn);
             if (compose.services().isEmpty()) {

@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
+import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -83,6 +84,13 @@ final class ProjectOptions {
     /// @param targets the services on the command line
     Compose read(Call call, List<String> targets) {
         return reader(call).read(targets);
+    }
+
+    /// See {@link ProjectReader#readStrictly}. Plans saved by version 0.3.0 are exempt.
+    Compose readStrictly(Call call, List<String> targets) {
+        return PlanReview.FORMAT.orElse(0L) == 1
+                ? read(call, targets)
+                : reader(call).readStrictly(targets);
     }
 
     /// For subcommands that change the project or run something in it.

@@ -96,17 +96,18 @@ public final class ComposeReader {
         var outside = new Variables(dialect, findings, environment::deploymentVariable);
         Project project =
                 new Project(dialect, folder, outside, findings).within(folder, variableFiles);
-        return read(project, Dialect.STACK, List.of());
+        return read(project, Dialect.STACK, List.of(), /* strict= */ false);
     }
 
     /// @param behaviour see {@link Compose#dialect}
     /// @param targets services whose profiles are enabled
-    Compose read(Project project, Dialect behaviour, List<String> targets) {
+    /// @param strict whether a required dependency on an undefined service is an error
+    Compose read(Project project, Dialect behaviour, List<String> targets, boolean strict) {
         var layers = new ArrayList<Layer>();
         for (String file : files) {
             layers.addAll(new LayerReader().read(project, file, documents(file)));
         }
-        return finished(project, new Merging(project).layers(layers), behaviour, targets);
+        return finished(project, new Merging(project).layers(layers), behaviour, targets, strict);
     }
 
     List<YamlNode> documents(String file) {
@@ -132,7 +133,11 @@ public final class ComposeReader {
     }
 
     private Compose finished(
-            Project project, Map<String, Object> merged, Dialect behaviour, List<String> targets) {
+            Project project,
+            Map<String, Object> merged,
+            Dialect behaviour,
+            List<String> targets,
+            boolean strict) {
         boolean stack = behaviour.has(Rule.SWARM_KEYS_ONLY);
         Findings findings = project.findings();
         var content = JsonObject.of(Sections.checked(merged, findings));
@@ -158,7 +163,7 @@ public final class ComposeReader {
             DependsOn.makeJobs(services);
         }
         Map<String, JsonObject> inactive = withoutProfiles(project.variables(), services, targets);
-        if (behaviour.has(Rule.DEFINED_DEPENDENCIES)) {
+        if (strict) {
             services.forEach(
                     (name, service) -> References.checkDependencies(compose, name, service));
         }

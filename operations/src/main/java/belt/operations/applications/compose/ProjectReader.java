@@ -73,6 +73,16 @@ public final class ProjectReader {
     /// @param targets services that the operator has named; their profiles are enabled
     /// @throws BeltException.NotFound if one of them is not defined
     public Compose read(List<String> targets) {
+        return read(targets, /* strict= */ false);
+    }
+
+    /// Also rejects a required dependency on an undefined service. Version 0.3.0 deployed such projects, so the commands that manage existing
+    /// services must not use this method.
+    public Compose readStrictly(List<String> targets) {
+        return read(targets, /* strict= */ true);
+    }
+
+    private Compose read(List<String> targets, boolean strict) {
         String name = name();
         var findings = Findings.none();
         Variables variables =
@@ -82,7 +92,8 @@ public final class ProjectReader {
                 reader.read(
                         new Project(Dialect.COMPOSE, files.directory(), variables, findings),
                         Dialect.COMPOSE,
-                        targets);
+                        targets,
+                        strict);
         compose.content().put(name, "name");
         targets.forEach(target -> requireService(name, compose.services(), target));
         return compose;

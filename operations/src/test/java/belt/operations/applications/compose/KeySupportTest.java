@@ -51,7 +51,7 @@ class KeySupportTest {
                         new Variables(dialect, findings, _ -> Optional.empty()),
                         findings);
         return new ComposeReader(List.of("compose.yaml"), List.of(), folder, environment)
-                .read(project, dialect, List.of());
+                .read(project, dialect, List.of(), /* strict= */ false);
     }
 
     private StackSpec convert(Compose compose) {
