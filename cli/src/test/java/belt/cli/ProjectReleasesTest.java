@@ -8,6 +8,7 @@ import belt.client.SharedFile;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
+import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import java.io.IOException;
@@ -374,6 +375,26 @@ class ProjectReleasesTest {
         mount(10, "db", "'b:/data'");
         assertThat(run.err).contains("volume shop_b instead of volume shop_a");
         mount(0, "db", "'a:/data'");
+    }
+
+    @Test
+    void aRemovedProjectKeepsItsAdoptedImage() throws IOException {
+        List<ServiceSpec> services =
+                List.of(
+                        ServiceSpec.ofImage(
+                                "old_db", "belt.internal/postgres:adopted-0123456789ab"));
+        StackReleases saved =
+                StackReleases.NONE.withCurrentSaved(Release.of(services)).withDeployment("d1");
+        api.resources().put(StackReleases.KIND, "old", saved.withRemembered(services));
+        for (int i = 0; i < 20; i++) {
+            api.resources().put(StackReleases.KIND, "preview" + i, saved);
+        }
+        write(WEB);
+        deploy(1);
+        compose(0, "down");
+        assertThat(api.resources().find(StackReleases.KIND, "preview0")).isEmpty();
+        assertThat(api.resources().find(StackReleases.KIND, "old").orElseThrow().earlier())
+                .hasSize(1);
     }
 
     @Test

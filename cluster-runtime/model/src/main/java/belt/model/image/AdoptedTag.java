@@ -24,6 +24,12 @@ public final class AdoptedTag {
                 .collect(Collectors.joining("-", PREFIX, ""));
     }
 
+    public static boolean isAdopted(String reference) {
+        return ClusterImage.find(reference)
+                .filter(image -> image.tag().startsWith(PREFIX))
+                .isPresent();
+    }
+
     /// Whether the reference names an adopted copy of the image with this digest.
     public static boolean isCopyOf(String reference, String registryDigest) {
         return ClusterImage.find(reference)

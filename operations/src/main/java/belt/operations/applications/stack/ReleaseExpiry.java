@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
+import belt.model.image.AdoptedTag;
 import belt.model.state.StackReleases;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
@@ -38,6 +39,7 @@ record ReleaseExpiry(ClusterClient manager, Reporter out) {
             List<TypedResource<StackReleases>> removed =
                     all.stream()
                             .filter(each -> !deployed.contains(each.name()))
+                            .filter(each -> !hasAdoptedImage(each.value()))
                             .sorted(Comparator.comparingLong(each -> -each.meta().version()))
                             .toList();
             for (TypedResource<StackReleases> project :
@@ -55,6 +57,13 @@ record ReleaseExpiry(ClusterClient manager, Reporter out) {
         } catch (BeltException e) {
             out.warnOnce("cannot delete the releases of removed projects: " + e.getMessage());
         }
+    }
+
+    /// Only its releases keep an adopted image. Without them, the next deployment would pull the tag's current version.
+    private static boolean hasAdoptedImage(StackReleases releases) {
+        return releases.remembered().stream()
+                .map(ServiceSpec::image)
+                .anyMatch(AdoptedTag::isAdopted);
     }
 
     /// Projects that still have a claimed volume are forgotten last.
