@@ -3,7 +3,7 @@ package belt.cluster;
 /// The only ways in which a project may behave differently under belt. `docs/guides/compose.md` prints the same list.
 enum ComposeDifference {
     LOCAL_EDITS(
-            "Local edits to bind-mounted files, secrets, and configs arrive with the next `up`, which restarts or replaces the containers that"
+            "Local edits to bind-mounted files, secrets, and configs arrive with the next `up` or `run`, which restarts or replaces the containers that"
                     + " mount them. Files that containers write stay in the cluster, except for the output of `run`.",
             "\\S+ container: Compose kept, belt new"),
     CHECKOUTS(

@@ -40,7 +40,8 @@ final class SequenceAllowances {
         edit.readers()
                 .forEach(service ->
                         undeployedEdits.add(new MountedFile(service, edit.pathInContainer())));
-        if (edit.text().isEmpty()) {
+        // Every checkout must remove a read-only file that was deleted in Git.
+        if (edit.text().isEmpty() && !edit.path().startsWith("conf/")) {
             deletedPaths.add(edit.pathInContainer());
         }
     }
