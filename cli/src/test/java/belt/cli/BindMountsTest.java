@@ -324,6 +324,20 @@ class BindMountsTest {
     }
 
     @Test
+    void aDirectoryThatABuildNoLongerProducesIsRemoved() throws Exception {
+        try (ServedWorld world = storingImages()) {
+            String laptop = checkout("laptop");
+            Files.writeString(folder.resolve("laptop/.gitignore"), "site/");
+            Files.writeString(folder.resolve("laptop/site/index"), "home");
+            Path post = Files.createDirectory(folder.resolve("laptop/site/post"));
+            Files.writeString(post.resolve("index"), "withdrawn");
+            deploySite(world, laptop);
+            Files.move(post, folder.resolve("trash"));
+            assertThat(deploySite(world, laptop).toFile().list()).containsExactly("index");
+        }
+    }
+
+    @Test
     void filesThatAreNotInGitSurviveAnotherCheckoutAndACleanup() throws Exception {
         try (ServedWorld world = storingImages()) {
             String laptop = checkout("laptop", "index", "a.html", "key.pem", "old.pem");

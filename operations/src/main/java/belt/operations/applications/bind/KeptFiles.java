@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Chooses the deployed files that stay although the checkout lacks them. A file that is not in Git may have no other copy.
 ///
@@ -45,6 +47,11 @@ record KeptFiles(
                         .filter(untracked)
                         .map(each -> directoryOf(each.name()))
                         .collect(Collectors.toSet());
+        // A writable mount may hold uploads next to generated files.
+        Set<Path> rebuilt =
+                deployed.source().startsWith(".")
+                        ? rebuiltDirectories(index, maintained, untracked)
+                        : Set.of();
         var kept = new ArrayList<FileIndex.Entry>();
         var parents = new HashSet<Path>();
         for (FileIndex.Entry entry : missing.reversed()) {
@@ -55,6 +62,7 @@ record KeptFiles(
                     own
                             ? untracked.test(entry)
                                     && !maintained.contains(directoryOf(entry.name()))
+                                    && parentsOf(Path.of(entry.name())).noneMatch(rebuilt::contains)
                             : inherited || untracked.test(entry);
             if (stays || parents.contains(Path.of(entry.name()))) {
                 kept.add(entry.withKeptFrom(own || origin.isEmpty() ? NO_CHECKOUT : origin));
@@ -62,6 +70,22 @@ record KeptFiles(
             }
         }
         return kept.reversed();
+    }
+
+    /// The ignored directories that still have deployed files at any depth, such as the output of a build.
+    private static Set<Path> rebuiltDirectories(
+            FileIndex index, Set<Path> maintained, Predicate<FileIndex.Entry> untracked) {
+        var occupied = new HashSet<>(maintained);
+        maintained.stream().flatMap(KeptFiles::parentsOf).forEach(occupied::add);
+        return index.entries().stream()
+                .filter(each -> occupied.contains(Path.of(each.name())))
+                .filter(untracked)
+                .map(each -> Path.of(each.name()))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Path> parentsOf(Path path) {
+        return IntStream.range(1, path.getNameCount()).mapToObj(count -> path.subpath(0, count));
     }
 
     /// Excludes what was left out on purpose, and what would be mixed into a local database.
@@ -95,7 +119,7 @@ record KeptFiles(
         Set<String> tracked = UntrackedFiles.tracked(root());
         Set<String> ignored =
                 UntrackedFiles.ignored(
-                        root(), index.entries().stream().skip(1).map(this::gitName).toList());
+                        root(), index.entries().stream().map(this::gitName).toList());
         Shipment from = deployed.shipment();
         List<String> recorded = from == null || sameCheckout ? List.of() : from.untracked();
         boolean truncated = recorded.size() >= UntrackedFiles.MAX_RECORDED;
