@@ -25,6 +25,9 @@ public record OutputSelection(String target, boolean explicit, List<String> comm
     /// @param data whether the file is declared as data, and so may belong to an unknown kind of database
     /// @param local whether the checkout has a file with this name
     boolean includes(WrittenFiles.Entry file, boolean shared, boolean data, boolean local) {
+        if (file.created() && local && data && !explicit) {
+            return false; // The local file was never uploaded, so it may be the only copy.
+        }
         Path path = Path.of(target, file.name());
         boolean fresh = file.created() && !local;
         if (file.database()) {

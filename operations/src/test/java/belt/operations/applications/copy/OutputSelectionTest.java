@@ -18,6 +18,8 @@ class OutputSelectionTest {
         "dump, backup, shared explicit, true",
         "dump, >/out/dump, shared data, true",
         "dump, >/out/dump2, shared, false",
+        "dump, >/out/dump, data local, true",
+        ".env, >>/out/.env, new data local, false",
         "segment, repair /out, new data, false",
         "app.db, migrate, new database explicit, false",
         "app.db, migrate /out/app.db, database, false",
@@ -31,7 +33,11 @@ class OutputSelectionTest {
                         name, is.contains("new"), is.contains("database"), is.contains("journal"));
         assertThat(
                         new OutputSelection("/out", is.contains("explicit"), List.of(command))
-                                .includes(file, is.contains("shared"), is.contains("data"), false))
+                                .includes(
+                                        file,
+                                        is.contains("shared"),
+                                        is.contains("data"),
+                                        is.contains("local")))
                 .isEqualTo(expected);
     }
 }
