@@ -14,6 +14,7 @@ import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.VolumeWriters;
 import belt.model.state.OpenAdoption;
+import belt.model.state.StackReleases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -105,6 +106,10 @@ class AdoptionTest {
     }
 
     private static ComposeContainer container(String service, Data... mounts) {
+        return container(service, "running", mounts);
+    }
+
+    private static ComposeContainer container(String service, String state, Data... mounts) {
         return new ComposeContainer(
                 service,
                 "shop-" + service + "-1",
@@ -113,7 +118,7 @@ class AdoptionTest {
                 1,
                 service + ":1",
                 "sha256:" + "1".repeat(64),
-                "running",
+                state,
                 List.of(mounts),
                 List.of(
                         Variable.of(service, "PATH=/bin", true),
@@ -195,6 +200,31 @@ class AdoptionTest {
         assertThat(request.anonymous()).containsValue(ANONYMOUS);
         assertThat(cluster.api().services().require("shop_db").spec().claims().volumes())
                 .containsAll(request.anonymous().keySet());
+    }
+
+    @Test
+    void adoptsStoppedContainersAfterAReturnToCompose() throws IOException {
+        write(PROJECT);
+        cluster.belt(UP);
+        cluster.belt("compose down");
+        server.containers =
+                List.of(
+                        container(
+                                "web", "exited", new Data("/srv/shop/uploads", "/uploads", true)));
+
+        server.failing = Set.of("stop");
+        cluster.belt(1, UP);
+        assertThat(
+                        cluster.api()
+                                .resources()
+                                .find(StackReleases.KIND, "shop")
+                                .orElseThrow()
+                                .earlier())
+                .isNotEmpty();
+
+        server.failing = Set.of();
+        cluster.belt(UP);
+        assertThat(server.containers).isEmpty();
     }
 
     @Test

@@ -15,11 +15,25 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Puts a project's bind directories and anonymous volumes under the names of the cluster's volumes, without copying. Every operation
 /// can be repeated after a crash.
 record AdoptedVolumes(VolumeCatalog catalog, String project, AdoptionRequest request) {
+
+    /// The request without the binds whose volumes already use the same path. Those of an earlier adoption must outlast an undo.
+    AdoptionRequest withoutAttached() throws IOException, InterruptedException {
+        var binds = new TreeMap<>(request.binds());
+        for (Map.Entry<String, String> bind : request.binds().entrySet()) {
+            Path data = findData(bind.getKey()).orElse(null);
+            Path original = data == null ? null : new AdoptedContent(data).find().orElse(null);
+            if (original != null && original.equals(Path.of(bind.getValue()).toRealPath())) {
+                binds.remove(bind.getKey());
+            }
+        }
+        return new AdoptionRequest(request.stages(), binds, request.anonymous());
+    }
 
     /// @param known what an interrupted adoption may already have put into the volumes
     void requireUnused(AdoptionRequest known) throws IOException, InterruptedException {
@@ -36,7 +50,7 @@ record AdoptedVolumes(VolumeCatalog catalog, String project, AdoptionRequest req
                     && hasFiles(data.get())) {
                 throw new BeltException.Conflict(
                         AgentProblem.VOLUME_COPY,
-                        "volume %s already has data, so it cannot take over %s"
+                        "volume %s already has data, so it cannot take over %s; to discard the volume's data and keep that of Docker Compose, run: belt volume rm %1$s"
                                 .formatted(each.getKey(), each.getValue()));
             }
         }

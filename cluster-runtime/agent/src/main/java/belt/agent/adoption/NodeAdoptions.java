@@ -82,7 +82,8 @@ public final class NodeAdoptions {
                                         + project
                                         + " have changed since the plan was made");
                     }
-                    volumes(project, request).requireUnused(earlier.request());
+                    AdoptionRequest added = volumes(project, request).withoutAttached();
+                    volumes(project, added).requireUnused(earlier.request());
                     var active = new TreeSet<>(earlier.active());
                     containers.stream()
                             .filter(ComposeContainer::isActive)
@@ -94,7 +95,7 @@ public final class NodeAdoptions {
                     var whole =
                             new AdoptionRequest(
                                     request.stages(),
-                                    union(earlier.request().binds(), request.binds()),
+                                    union(earlier.request().binds(), added.binds()),
                                     union(earlier.request().anonymous(), request.anonymous()));
                     Files.createDirectories(directory);
                     AtomicFile.syncFolder(directory.resolveSibling("."));
@@ -191,7 +192,10 @@ public final class NodeAdoptions {
                                         + project
                                         + " have not been removed yet");
                     }
-                    guard.remove(project);
+                    // A refused request has no journal, and leaves an earlier adoption guarded.
+                    if (Files.exists(directory.resolve(project))) {
+                        guard.remove(project);
+                    }
                     volumes(project, journal.request()).giveBack();
                     for (ComposeCatalog.SavedNetwork network : journal.networks()) {
                         restore(project, network);
@@ -245,6 +249,7 @@ public final class NodeAdoptions {
                         new LogCheckpoint(engine.volumes()).runIfReadable(id);
                         engine.remove(id);
                     }
+                    guard.remove(project);
                     for (ComposeCatalog.SavedNetwork network : journal.networks()) {
                         String id = engine.networks().find(network.name()).orElse("");
                         if (!id.isEmpty()

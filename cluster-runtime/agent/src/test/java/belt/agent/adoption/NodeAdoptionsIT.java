@@ -88,9 +88,26 @@ class NodeAdoptionsIT {
         node.finish("shop");
         assertThat(docker.engine.compose().containers()).isEmpty();
         assertThat(docker.docker("volume", "ls", "-q").lines()).containsExactly("cache", "file");
+        adoptAgain(docker, node, database);
         docker.docker("volume", "rm", "file");
         assertThat(database).isNotEmptyFile();
         assertThat(file).hasContent("new");
+    }
+
+    private void adoptAgain(PrivateEngine docker, NodeAdoptions node, Path database)
+            throws Exception {
+        var elsewhere =
+                new AdoptionRequest(List.of(), Map.of("file", directory.toString()), Map.of());
+        assertThatThrownBy(() -> node.prepare("shop", elsewhere))
+                .hasMessageContaining("belt volume rm file");
+        node.undo("shop");
+        assertThat(node.guard().projects()).containsExactly("shop");
+
+        node.prepare(
+                "shop",
+                new AdoptionRequest(List.of(), Map.of("file", database.toString()), Map.of()));
+        node.undo("shop");
+        assertThat(docker.engine.volumes().find("file")).isPresent();
     }
 
     private static String sqlite(Path database, String script) throws InterruptedException {

@@ -36,6 +36,7 @@ public final class ResourceTypes {
                     NodeCertificate.KIND,
                     NodeVolumes.KIND,
                     OpenAdoption.KIND,
+                    CompletedAdoption.KIND,
                     OperationRecord.KIND,
                     PortUse.KIND,
                     ProxySettings.KIND,

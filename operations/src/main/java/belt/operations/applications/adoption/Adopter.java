@@ -14,6 +14,7 @@ import belt.model.ClaimChange;
 import belt.model.Dialect;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
+import belt.model.state.CompletedAdoption;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.operations.Progress;
@@ -99,7 +100,7 @@ public final class Adopter {
             if (!adoption.project().containers().isEmpty()) {
                 throw superseded(name); // This plan was made before the commit.
             }
-            finish(name, node);
+            finish(name, open, node);
             plan.execute(run);
             return;
         }
@@ -156,7 +157,7 @@ public final class Adopter {
             }
             throw e;
         }
-        finish(name, node);
+        finish(name, open, node);
         out.say("adopted " + name + "; use belt compose in place of docker compose from now on");
     }
 
@@ -255,8 +256,12 @@ public final class Adopter {
         }
     }
 
-    private void finish(String name, AdoptionClient node) throws InterruptedException {
+    private void finish(String name, OpenAdoption open, AdoptionClient node)
+            throws InterruptedException {
         node.finish();
+        manager()
+                .resources()
+                .put(CompletedAdoption.KIND, name, new CompletedAdoption(open.nodeId()));
         manager().resources().remove(OpenAdoption.KIND, name);
     }
 
@@ -300,8 +305,15 @@ public final class Adopter {
         NodeSummary node = manager.nodes().require(open.nodeId());
         ExistingProject.requireContainers(manager, name, node);
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
+        boolean hasHistory = manager.resources().find(CompletedAdoption.KIND, name).isPresent();
         // This also stops a deployment that is still running.
-        manager.resources().remove(StackReleases.KIND, name);
+        manager.resources()
+                .change(
+                        StackReleases.KIND,
+                        name,
+                        stored ->
+                                stored.filter(_ -> hasHistory)
+                                        .map(releases -> releases.withDeployment(RandomId.next())));
         LiveStack created = LiveStack.of(manager).of(name);
         created.services().forEach(service -> manager.services().remove(service.id()));
         for (NetworkSummary network : created.networks()) {
@@ -310,7 +322,9 @@ public final class Adopter {
         requireOwn(name);
         apis.ofNode(node).adoption(name).undo();
         requireOwn(name);
-        created.files().forEach(file -> manager.files().remove(file.kind(), file.id()));
+        if (!hasHistory) {
+            created.files().forEach(file -> manager.files().remove(file.kind(), file.id()));
+        }
         manager.volumes().claims().stream()
                 .filter(claim -> open.claims().contains(claim.volume()))
                 .forEach(manager.volumes()::removeClaim);

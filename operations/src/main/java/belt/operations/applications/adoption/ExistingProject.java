@@ -14,6 +14,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.VolumeWriters;
 import belt.model.image.ImageName;
+import belt.model.state.CompletedAdoption;
 import belt.model.state.OpenAdoption;
 import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.service.ServiceProblem;
@@ -78,9 +79,13 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             all.forEach(other -> other.checkNamedDifferently(name, spec.services().values(), out));
             return Optional.empty();
         }
-        // If the cluster has run the project, its data is newer than that of stopped containers.
+        // If the cluster has run the project, its data is newer than that of stopped containers,
+        // unless they were created after an adoption.
         if (found.stream().anyMatch(ExistingProject::isActive) || wasDeployed(manager, spec)) {
-            found = found.stream().filter(ExistingProject::isActive).toList();
+            found =
+                    found.stream()
+                            .filter(each -> each.isActive() || each.wasAdopted(manager))
+                            .toList();
         }
         if (found.size() > 1) {
             throw found.getFirst()
@@ -150,6 +155,13 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     private static boolean writesTo(ServiceSpec service, Path path) {
         return service.container().mounts().stream()
                 .anyMatch(mount -> mount.mayHoldData() && Path.of(mount.source()).equals(path));
+    }
+
+    private boolean wasAdopted(ClusterClient manager) {
+        return manager.resources()
+                .find(CompletedAdoption.KIND, name)
+                .filter(adoption -> adoption.nodeId().equals(node.id()))
+                .isPresent();
     }
 
     private static boolean wasDeployed(ClusterClient manager, StackSpec spec) {
