@@ -60,6 +60,11 @@ class BrokenWorkersTest {
                         + ":\n    image: registry.invalid/app\n    deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role==manager]}}\n");
     }
 
+    private static void edit(String name, String before, String after) throws IOException {
+        var file = cluster.folder().resolve(name);
+        Files.writeString(file, Files.readString(file).replace(before, after));
+    }
+
     private static Set<String> contactedBy(String command) {
         return cluster.hosts().contactedDuring(() -> cluster.belt(command));
     }
@@ -136,6 +141,7 @@ class BrokenWorkersTest {
 
     @Test
     void skipsAWorkerThatCannotJoinButNeitherAManagerNorAReplacement() throws IOException {
+        String id = cluster.node("node2").id();
         cluster.hosts().nodes().node("node4").init();
         write(WORKERS + ", {name: node4, labels: {zone: b}, availability: pause}", "fifth");
         assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err)
@@ -147,6 +153,20 @@ class BrokenWorkersTest {
         cluster.belt(Exit.CONFLICT, "up");
         write("{name: 'node[2:3]', availability: drain}, {name: node4}", "sixth");
         cluster.belt(Exit.CONFLICT, "up");
+        cluster.api("node1").nodes().change(id, spec -> spec.withLabel("tier", "web"));
+        write(
+                "{name: 'node[2:3]', labels: {tier: old}}, {name: node4, labels: {tier: web}}",
+                "sixth");
+        cluster.belt(Exit.CONFLICT, "up");
+
+        // The machine may have the data of a new volume, or a project to adopt.
+        write(WORKERS + ", {name: node4}", "sixth");
+        edit("compose.yaml", "    deploy:", "    volumes: ['/srv/db:/data']\n    deploy:");
+        assertThat(cluster.belt(Exit.CONFLICT, "up").err).contains("is in another cluster");
+        write(WORKERS + ", {name: node4}", "sixth");
+        edit("belt.yaml", "compose: compose.yaml", "project: .");
+        edit("compose.yaml", "name: shop", "name: blog");
+        assertThat(cluster.belt(Exit.CONFLICT, "up").err).contains("is in another cluster");
         assertThat(cluster.api("node1").nodes().list())
                 .allMatch(node -> node.availability() == Availability.ACTIVE);
         assertThat(cluster.api("node1").services().list())

@@ -7,11 +7,17 @@ import belt.core.NaturalOrder;
 import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.model.Availability;
+import belt.model.Dialect;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -35,8 +41,9 @@ public final class SkippedWorkers {
     private final Set<String> joining = new HashSet<>();
     private final Map<String, Outcome.Failed<?>> failures = new TreeMap<>(NaturalOrder.INSTANCE);
 
-    /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, or that are checked before a purchase.
-    public SkippedWorkers(ClusterFile file, Comparison plan) {
+    /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, that may already have the
+    /// data of a new service, or that are checked before a purchase.
+    public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan) {
         total = file.names().size();
         existing = plan.currentState().machines();
         file.machines().stream()
@@ -60,12 +67,50 @@ public final class SkippedWorkers {
                                 availability == Availability.DRAIN
                                         && names.stream()
                                                 .anyMatch(plan.currentState().nodes()::containsKey);
+                case UpStep.SetLabels(var name, var labels, var removed) -> {
+                    CurrentState.PresentNode node = plan.currentState().nodes().get(name);
+                    evicts |=
+                            node != null
+                                    && (!removed.isEmpty() || replacesValue(node.labels(), labels));
+                }
                 default -> {}
             }
         }
         if (evicts) {
             optional.removeAll(joining);
+        } else if (createsServiceWithData(plan)) {
+            for (ClusterFile.Machines group : file.machines()) {
+                group.names().stream()
+                        .filter(joining::contains)
+                        .filter(name ->
+                                Nodes.isExternal(group.provider()) || wasSetUp(cluster, plan, name))
+                        .forEach(optional::remove);
+            }
         }
+    }
+
+    private static boolean replacesValue(Map<String, String> before, Map<String, String> after) {
+        return after.entrySet().stream()
+                .anyMatch(each ->
+                        !each.getValue()
+                                .equals(before.getOrDefault(each.getKey(), each.getValue())));
+    }
+
+    /// Any service of a Compose project counts, because it may be adopted with the volumes that its image declares.
+    private static boolean createsServiceWithData(Comparison plan) {
+        return plan.servicePlans().stream()
+                .flatMap(stack -> stack.steps().stream())
+                .anyMatch(step ->
+                        step instanceof ServiceStep.CreateService(var spec, _)
+                                && (Forecast.keepsData(spec)
+                                        || spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)));
+    }
+
+    /// Whether the machine could run containers before this plan. The cluster learns about their data only when it joins.
+    private static boolean wasSetUp(ClusterState cluster, Comparison plan, String name) {
+        return plan.currentState().machines().containsKey(name)
+                && (Files.exists(cluster.serverCertificate(name))
+                        || plan.currentState().provisioned().contains(name));
     }
 
     boolean maySkip(String name) {

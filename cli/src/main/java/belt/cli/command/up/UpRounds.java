@@ -132,7 +132,7 @@ final class UpRounds {
         var recorder =
                 new MembershipWiring(context)
                         .operationRecorder(call.again(), call.interrupts()::cancelled);
-        var skipped = new SkippedWorkers(file, plan);
+        var skipped = new SkippedWorkers(context.cluster(), file, plan);
         lastSkipped = skipped;
         try {
             executor.run(
