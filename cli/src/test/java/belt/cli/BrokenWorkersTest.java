@@ -11,6 +11,8 @@ import belt.client.SessionClient.Question;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -172,6 +174,38 @@ class BrokenWorkersTest {
         assertThat(cluster.api("node1").services().list())
                 .noneMatch(each -> each.name().endsWith("_sixth"));
         cluster.api("node4").membership().leave(true);
+    }
+
+    @Test
+    void startsNoProjectThatADownNodeMayHaveUnderDockerCompose() throws IOException {
+        var data =
+                new NodeVolumes(
+                        List.of(new LocalVolume("wiki_db", false, null, false)),
+                        List.of(),
+                        List.of("/srv/forum/uploads"));
+        var server = cluster.hosts().nodes().node("node4");
+        server.stop();
+        server.machine().holding(() -> data);
+        server.start();
+        server.join(cluster.hosts().nodes().leader(), cluster.hosts().nodes().workerToken());
+        String id = server.id();
+        cluster.await("the report", () -> cluster.api().volumes().reported().containsValue(data));
+        cluster.api("node4").membership().leave(true);
+        String up = " -f new.yaml up -d --plan";
+        try {
+            cluster.await("the node is down", () -> !cluster.api().nodes().require(id).ready());
+            Files.writeString(
+                    cluster.folder().resolve("new.yaml"), "services: {db: {image: hello}}");
+            assertThat(cluster.belt(Exit.UNREACHABLE, "compose -p wiki" + up).err)
+                    .contains("node4", "wiki_db");
+            cluster.belt("compose -p forum" + up);
+            edit("new.yaml", "hello", "hello, volumes: ['./uploads:/uploads']");
+            assertThat(cluster.belt(Exit.UNREACHABLE, "compose -p forum" + up).err)
+                    .contains("/srv/forum/uploads");
+        } finally {
+            cluster.belt("node rm --force --accept-risk data-loss " + id);
+        }
+        cluster.belt("compose -p wiki" + up);
     }
 
     /// The nodes of this cluster have no networks, which only they can report.

@@ -76,6 +76,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         List<ExistingProject> found =
                 all.stream().filter(each -> each.name().equals(name)).toList();
         if (found.isEmpty()) {
+            DownNodes.requireNoDataOf(spec, manager, nodes);
             all.forEach(other -> other.checkNamedDifferently(name, spec.services().values(), out));
             return Optional.empty();
         }

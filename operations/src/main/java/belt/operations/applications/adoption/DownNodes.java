@@ -1,0 +1,83 @@
+package belt.operations.applications.adoption;
+
+import belt.client.ClientProblem;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.model.LocalVolume;
+import belt.model.Mount;
+import belt.model.NodeVolumes;
+import belt.model.state.StackReleases;
+import belt.operations.applications.stack.StackSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A node that is down cannot list its containers, so its last report decides whether a new project can start without it.
+final class DownNodes {
+    private DownNodes() {}
+
+    /// @throws BeltException.Unreachable if such a node has data that no service uses and that may belong to the project
+    static void requireNoDataOf(StackSpec spec, ClusterClient manager, List<NodeSummary> nodes) {
+        String project = spec.name();
+        // A machine that has joined again leaves its former node behind.
+        Set<String> ready =
+                nodes.stream()
+                        .filter(NodeSummary::ready)
+                        .map(NodeSummary::hostname)
+                        .collect(Collectors.toSet());
+        List<NodeSummary> down =
+                nodes.stream().filter(node -> !ready.contains(node.hostname())).toList();
+        if (down.isEmpty()) {
+            return;
+        }
+        Map<String, NodeVolumes> reports;
+        try {
+            if (manager.resources().find(StackReleases.KIND, project).isPresent()) {
+                return;
+            }
+            reports = manager.volumes().reported();
+        } catch (BeltException.MissingCredentials _) {
+            return; // This role can only preview a deployment.
+        }
+        Set<String> used =
+                manager.services().list().stream()
+                        .flatMap(service -> service.spec().container().mounts().stream())
+                        .map(Mount::source)
+                        .collect(Collectors.toSet());
+        for (NodeSummary node : down) {
+            Optional<String> data =
+                    candidates(spec, reports.getOrDefault(node.id(), NodeVolumes.NONE))
+                            .filter(each -> !used.contains(each))
+                            .findFirst();
+            if (data.isPresent()) {
+                throw new BeltException.Unreachable(
+                                ClientProblem.UNREACHABLE,
+                                "cannot check whether Docker Compose has project %s on %s: the node is down and has data in %s"
+                                        .formatted(project, node.hostname(), data.get()))
+                        .withDetail(
+                                "start or repair the node; to deploy without its data, remove it from the cluster")
+                        .withRemedy("belt why " + node.hostname());
+            }
+        }
+    }
+
+    private static Stream<String> candidates(StackSpec spec, NodeVolumes report) {
+        // Reported paths do not name their project. Any image can declare an anonymous volume.
+        boolean hasBinds =
+                spec.source().binds().stream().anyMatch(bind -> bind.local())
+                        || spec.services().values().stream()
+                                .flatMap(service -> service.container().mounts().stream())
+                                .anyMatch(mount -> !mount.isNamedVolume() && mount.mayHoldData());
+        return Stream.concat(
+                report.volumes().stream()
+                        .filter(each ->
+                                !each.empty() && each.identity() == null && each.bind() == null)
+                        .map(LocalVolume::name)
+                        .filter(name -> name.startsWith(spec.name() + "_")),
+                report.paths().stream().filter(path -> hasBinds || path.endsWith("/_data")));
+    }
+}
