@@ -17,6 +17,7 @@ import belt.core.Outcome;
 import belt.core.StackLabel;
 import belt.model.ContainerReuse;
 import belt.model.ContainerSpec;
+import belt.model.NodeState;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
@@ -202,6 +203,7 @@ public final class DeployedProject {
         var jobs = new ArrayList<Fanout.Job<ContainerDetails>>();
         for (TaskSummary task : running) {
             nodes.find(task.nodeId())
+                    .filter(node -> node.state() != NodeState.DOWN)
                     .filter(_ -> !outcomes.containsKey(task.id()))
                     .ifPresent(node ->
                             jobs.add(
