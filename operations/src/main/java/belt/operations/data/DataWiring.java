@@ -53,7 +53,8 @@ public final class DataWiring {
                 access.ssh(),
                 this::handover,
                 this::moveNode,
-                (group, source, target) -> groupMove(group, source, target, display));
+                (handover, group, source, target) ->
+                        groupMove(handover, group, source, target, display));
     }
 
     public VolumeHandover handover(List<ClaimedVolume> group, NodeSummary target) {
@@ -92,6 +93,7 @@ public final class DataWiring {
                 this::handover,
                 this::repository,
                 legacyRestore(),
+                mover(),
                 context.out(),
                 job,
                 target);
@@ -122,13 +124,14 @@ public final class DataWiring {
     }
 
     private GroupMove groupMove(
+            VolumeHandover handover,
             List<ClaimedVolume> group,
             MoveNode source,
             MoveNode target,
             Supplier<Progress> display) {
         return new GroupMove(
                 access.apis(),
-                handover(group, target.node()),
+                handover,
                 context.prompt(),
                 workspace.risks(),
                 context.out(),

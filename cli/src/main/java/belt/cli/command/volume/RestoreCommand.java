@@ -14,6 +14,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
+import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeProblem;
 import belt.operations.data.volume.VolumeRestore;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -99,10 +100,13 @@ final class RestoreCommand implements Command {
                                                 "volume.restore-recreate",
                                                 "has no backup, and is recreated on {0}",
                                                 node.hostname())));
+        Stream<PlannedChange> moved =
+                restore.moved().stream()
+                        .map(each -> new VolumeMove(each, node.hostname()).planned());
         var request =
                 new VolumeRestore.Request(
                         List.of(call.get(snapshot).split(",")), call.has(allowEmpty));
-        return Execution.of(call, Stream.concat(plan.stream(), lost).toList())
+        return Execution.of(call, Stream.concat(plan.stream(), Stream.concat(lost, moved)).toList())
                 .guarded(() ->
                         restore.findLoss()
                                 .ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS)))

@@ -80,7 +80,9 @@ public final class GroupMove {
         this.display = display;
     }
 
-    void run() throws InterruptedException {
+    /// @param others provides the copies of the handover's other volumes
+    void run(VolumeHandover.Work others) throws InterruptedException {
+        List<ClaimedVolume> replaced;
         boolean identities = handover.supportsIdentities();
         for (ClaimedVolume volume : group) {
             inspect(volume, identities);
@@ -90,7 +92,12 @@ public final class GroupMove {
         try (RsyncLink link = source.offer(parts.stream().map(Part::directory).toList(), target)) {
             stage(link);
             precopy();
-            handover.commit(() -> finish(identities));
+            replaced =
+                    handover.commit(() -> {
+                        var copies = new HashMap<>(finish(identities));
+                        copies.putAll(others.run());
+                        return copies;
+                    });
         } catch (BeltException e) {
             discard();
             throw e.code() == VolumeProblem.COPY_FAILED
@@ -103,7 +110,11 @@ public final class GroupMove {
         for (Part part : parts) {
             retire(part);
         }
-        handover.awaitServices();
+        for (ClaimedVolume volume : replaced) {
+            if (parts.stream().noneMatch(part -> part.volume().equals(volume.name()))) {
+                handover.retire(volume);
+            }
+        }
     }
 
     private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
@@ -251,7 +262,7 @@ public final class GroupMove {
         List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
         String first = group.getFirst().name();
         for (ClaimedVolume volume : VolumeMove.together(all, ClaimedVolume.require(all, first))) {
-            if (group.stream().noneMatch(each -> each.name().equals(volume.name()))) {
+            if (!handover.includes(volume.name())) {
                 throw new BeltException.Conflict(
                                 VolumeProblem.IN_USE,
                                 "the tasks of volume "
@@ -326,6 +337,10 @@ public final class GroupMove {
 
     /// Creates a move between two connected nodes.
     public interface Factory {
-        GroupMove create(List<ClaimedVolume> group, MoveNode source, MoveNode target);
+        GroupMove create(
+                VolumeHandover handover,
+                List<ClaimedVolume> group,
+                MoveNode source,
+                MoveNode target);
     }
 }

@@ -104,6 +104,10 @@ public final class VolumeHandover {
         }
     }
 
+    boolean includes(String volume) {
+        return group.stream().anyMatch(each -> each.name().equals(volume));
+    }
+
     /// As {@link #run}, but leaves the previous node's copies in place.
     ///
     /// @return the volumes that staged copies have replaced, with their previous claims
@@ -231,7 +235,7 @@ public final class VolumeHandover {
     }
 
     /// Has the previous node retain its copy. If it cannot, the copy stays in place, where no task starts on it.
-    private void retire(ClaimedVolume volume) throws InterruptedException {
+    void retire(ClaimedVolume volume) throws InterruptedException {
         ClaimSummary before = volume.claim();
         if (before.nodeId().equals(target.id())) {
             if (before.version() != 0) {

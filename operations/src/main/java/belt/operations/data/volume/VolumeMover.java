@@ -70,6 +70,21 @@ public final class VolumeMover {
         if (source.id().equals(target.id())) {
             return;
         }
+        VolumeHandover handover = handovers.create(group, target);
+        copy(handover, group, target, Map::of);
+        handover.awaitServices();
+    }
+
+    /// Copies some or all volumes of a handover from their node, and commits the handover.
+    ///
+    /// @param others provides the copies of its other volumes
+    void copy(
+            VolumeHandover handover,
+            List<ClaimedVolume> group,
+            NodeSummary target,
+            VolumeHandover.Work others)
+            throws InterruptedException {
+        NodeSummary source = group.getFirst().node().orElseThrow();
         Machine from = apis.requireMachine(source);
         Machine to = apis.requireMachine(target);
         SshClient client = ssh.client(List.of(from, to));
@@ -77,10 +92,11 @@ public final class VolumeMover {
                 SshSession writing = client.connect(ClusterSsh.target(to))) {
             groupMoves
                     .create(
+                            handover,
                             group,
                             moveNodes.create(source, from, reading),
                             moveNodes.create(target, to, writing))
-                    .run();
+                    .run(others);
         }
     }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
@@ -32,6 +33,7 @@ public final class VolumeRestore {
     private final VolumeHandover.Factory handovers;
     private final BiFunction<BackupJob, NodeSummary, BackupRepository> repositories;
     private final LegacyRestore legacy;
+    private final VolumeMover mover;
     private final Reporter out;
     private final BackupJob job;
     private final NodeSummary target;
@@ -58,6 +60,7 @@ public final class VolumeRestore {
             VolumeHandover.Factory handovers,
             BiFunction<BackupJob, NodeSummary, BackupRepository> repositories,
             LegacyRestore legacy,
+            VolumeMover mover,
             Reporter out,
             BackupJob job,
             NodeSummary target)
@@ -66,6 +69,7 @@ public final class VolumeRestore {
         this.handovers = handovers;
         this.repositories = repositories;
         this.legacy = legacy;
+        this.mover = mover;
         this.out = out;
 
         this.job = job;
@@ -80,6 +84,10 @@ public final class VolumeRestore {
             VolumeMove.requireFit(manager, group, target);
         }
         group.forEach(VolumeMove::requireRestarts);
+        if (!moved().isEmpty()) {
+            VolumeMove.requireFit(manager, moved(), target);
+            moved().forEach(VolumeMove::requireRestarts);
+        }
     }
 
     private Optional<ClaimedVolume> findClaimed(String name) {
@@ -125,6 +133,16 @@ public final class VolumeRestore {
                 .toList();
     }
 
+    /// The volumes that are copied to the target as they are, because the tasks need some that this restore does not replace.
+    public List<ClaimedVolume> moved() {
+        List<String> affected = affected();
+        Predicate<ClaimedVolume> kept =
+                each -> !each.equals(volume) && !affected.contains(each.name());
+        return changesNode() && volume.reachable() && group.stream().anyMatch(kept)
+                ? VolumeMove.together(claimed, volume).stream().filter(kept).toList()
+                : List.of();
+    }
+
     private boolean isLost(ClaimedVolume other) {
         return changesNode() && !other.reachable();
     }
@@ -154,9 +172,11 @@ public final class VolumeRestore {
         if (!handovers.create(group, target).supportsIdentities()) {
             return runWithoutIdentities(snapshot);
         }
+        List<ClaimedVolume> moved = moved();
+        moved.forEach(VolumeHandover::requireNotHeld);
         choose(job, list(job, snapshot), snapshot);
         for (ClaimedVolume other : group) {
-            if (!chosenVolumes().contains(other.name())) {
+            if (!chosenVolumes().contains(other.name()) && !moved.contains(other)) {
                 handleUncaptured(other, request);
             }
         }
@@ -176,7 +196,10 @@ public final class VolumeRestore {
                         oldestSnapshotTime());
         var handover =
                 handovers.create(
-                        Stream.concat(restored.stream(), recreated.stream()).distinct().toList(),
+                        Stream.of(restored, recreated, moved)
+                                .flatMap(List::stream)
+                                .distinct()
+                                .toList(),
                         target);
         handover.requireNoForeignWriter();
         var copies = new HashMap<String, VolumeIdentity>();
@@ -192,7 +215,11 @@ public final class VolumeRestore {
                 }
                 fetch(source.getKey(), fetches);
             }
-            handover.run(() -> replacePaths(copies));
+            if (moved.isEmpty()) {
+                handover.run(() -> replacePaths(copies));
+            } else {
+                mover.copy(handover, moved, target, () -> replacePaths(copies));
+            }
         } finally {
             if (!handover.mayHaveCommitted()) {
                 discard(copies);
