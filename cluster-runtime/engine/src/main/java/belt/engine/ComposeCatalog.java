@@ -62,13 +62,29 @@ public final class ComposeCatalog {
                 && image.at("/Config/Labels").has(PROJECT);
     }
 
-    /// Empty if the image was removed by force.
+    /// Empty if the engine no longer has the image.
     private JsonNode inspectImage(JsonNode container) throws InterruptedException {
         try {
             return get("/images/" + container.path("Image").asText() + "/json");
         } catch (BeltException.NotFound _) {
-            return EngineApi.json().createObjectNode();
+            return inspectRebuiltImage(container);
         }
+    }
+
+    /// With the containerd image store, a build that changes only the attestations replaces the image's ID, and Compose keeps the container.
+    private JsonNode inspectRebuiltImage(JsonNode container) throws InterruptedException {
+        try {
+            JsonNode image =
+                    get("/images/" + container.at("/Config/Image").asText() + "/json?manifests=1");
+            for (JsonNode manifest : image.path("Manifests")) {
+                if (manifest.path("ID").equals(container.at("/ImageManifestDescriptor/digest"))) {
+                    return image;
+                }
+            }
+        } catch (BeltException.NotFound _) {
+            // The tag is gone too.
+        }
+        return EngineApi.json().createObjectNode();
     }
 
     private static List<ComposeContainer.Variable> environment(JsonNode container, JsonNode image) {
@@ -115,7 +131,7 @@ public final class ComposeCatalog {
                         ? 0
                         : labels.path(PREFIX + "container-number").asLong(1),
                 json.at("/Config/Image").asText(),
-                json.path("Image").asText(),
+                image.path("Id").asText(),
                 json.at("/State/Running").asBoolean()
                                 && json.at("/State/Health/Status").asText().equals("unhealthy")
                         ? "unhealthy"

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 /// @param service its name in the Compose file
 /// @param replica counts from 1; 0 for a container of `docker compose run`
 /// @param image as written in the Compose file; the tag may have moved since
+/// @param imageId empty if the engine no longer has the image
 /// @param state as the engine reports it, or `unhealthy` for a running container that fails its health check
 /// @param registryDigests those under which the image was pulled
 public record ComposeContainer(

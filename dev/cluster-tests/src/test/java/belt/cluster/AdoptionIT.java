@@ -64,10 +64,40 @@ class AdoptionIT {
         editsAndRedeploymentsUseTheDirectories();
         assertThat(sh.ok(IMAGES)).isEqualTo(images);
         aBackupIsRestoredInPlace();
+        if (!image.isEmpty()) {
+            aRebuiltImageIsKeptOnlyIfItHasTheSameContent();
+        }
         theDataMovesAndTheOriginalStays(image);
 
         sh.ok("server 'systemctl stop beltd'; shop down -y --accept-risk data-loss belt.yaml");
         assertThat(sh.ok("server 'docker ps -aq'")).isEmpty();
+    }
+
+    private void aRebuiltImageIsKeptOnlyIfItHasTheSameContent() {
+        String onServer = "server 'cd notes; %s'";
+        String compose = "shop compose -f ../notes/compose.yaml ";
+        sh.ok(
+                """
+                mkdir notes
+                cp /bin/busybox notes
+                echo one >notes/version
+                printf '%s\\n' 'FROM scratch' 'COPY busybox version /' >notes/Dockerfile
+                echo 'services: {app: {build: ., command: /busybox sleep 3600, stop_signal: SIGKILL}}' >notes/compose.yaml
+                tar -c notes | server 'tar -x'
+                """);
+        sh.ok(
+                onServer.formatted(
+                        "docker-compose up -d --build; echo two >version; docker-compose build"));
+        assertThat(sh.fails(10, compose + "up -d -y")).contains("was removed or replaced");
+
+        sh.ok(onServer.formatted("docker-compose up -d; docker-compose up -d --build"));
+        sh.fails(
+                1,
+                onServer.formatted(
+                        "docker image inspect $(docker inspect -f {{.Image}} notes-app-1)"));
+        sh.ok(compose + "up -d -y");
+        assertThat(sh.ok(compose + "exec -T app /busybox cat /version")).contains("two");
+        sh.ok(compose + "down -y");
     }
 
     private void aFailureRestoresTheOldContainers() throws InterruptedException {

@@ -350,6 +350,15 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             if (spec.source().builds().containsKey(service.name())
                     || each.image().equals(each.imageId())
                     || ImageName.tagged(each.image()).equals(ImageName.tagged(service.image()))) {
+                if (each.imageId().isEmpty()) {
+                    throw refusal(
+                                    "the image of container "
+                                            + each.name()
+                                            + " was removed or replaced after the container was created")
+                            .withRemedy(
+                                    "run this on the server first: docker compose up -d --force-recreate "
+                                            + each.service());
+                }
                 images.putIfAbsent(service.name(), each.imageId());
             }
         }
