@@ -92,6 +92,9 @@ class ComposeCommandsTest {
             compose(7, command);
             assertThat(run.err).contains("container of db: node " + worker.name() + " is down");
         }
+        compose(1, "stop");
+        assertThat(compose(0, "ps -a --format {{.Status}}"))
+                .isEqualTo("unknown (its node is down)\n");
     }
 
     @Test

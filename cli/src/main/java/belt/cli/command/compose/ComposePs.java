@@ -15,7 +15,9 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.model.ContainerStatus;
+import belt.model.NodeState;
 import belt.model.TaskState;
+import belt.model.TaskStatus;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.service.TaskName;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// `belt compose ps`.
 final class ComposePs implements Command {
@@ -77,9 +80,9 @@ final class ComposePs implements Command {
     public int run(Call call) throws InterruptedException {
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
-        Map<String, String> nodes =
+        Map<String, NodeSummary> nodes =
                 manager.nodes().list().stream()
-                        .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname));
+                        .collect(Collectors.toMap(NodeSummary::id, node -> node));
         var pages = new Pages<>(call.out(), view(), call.find(format));
         var rows = new ArrayList<Row>();
         var names = new LinkedHashSet<String>();
@@ -89,14 +92,16 @@ final class ComposePs implements Command {
                             .filter(task ->
                                     call.get(status).isEmpty()
                                             ? call.has(all) || !task.state().terminal()
-                                            : call.get(status).contains(state(task)))
+                                            : call.get(status)
+                                                    .contains(
+                                                            state(task, nodes.get(task.nodeId()))))
                             .iterator();
             if (tasks.hasNext()) {
                 names.add(deployed.key(service));
             }
             while (!call.has(services) && tasks.hasNext()) {
                 TaskSummary task = tasks.next();
-                rows.add(row(deployed, service, task, nodes.getOrDefault(task.nodeId(), "")));
+                rows.add(row(deployed, service, task, nodes.get(task.nodeId())));
                 if (rows.size() == ServiceSummary.MAX_LISTED_TASKS) {
                     pages.add(rows);
                     rows.clear();
@@ -113,7 +118,10 @@ final class ComposePs implements Command {
     }
 
     private static Row row(
-            DeployedProject deployed, ServiceSummary service, TaskSummary task, String node)
+            DeployedProject deployed,
+            ServiceSummary service,
+            TaskSummary task,
+            @Nullable NodeSummary node)
             throws InterruptedException {
         ContainerStatus container = task.status().container();
         int reported = container == null ? 0 : container.exitCode();
@@ -122,8 +130,8 @@ final class ComposePs implements Command {
                 service.name() + "." + TaskName.slotOf(task),
                 deployed.key(service),
                 task.image().replaceFirst("@sha256:.*", ""),
-                node,
-                state(task),
+                node == null ? "" : node.hostname(),
+                state(task, node),
                 details.filter(_ -> task.running())
                         .map(ContainerDetails::health)
                         .filter(health -> health != ContainerDetails.Health.NONE)
@@ -132,13 +140,20 @@ final class ComposePs implements Command {
                 details.filter(_ -> task.interrupted())
                         .map(ContainerDetails::exitCode)
                         .orElse(reported),
-                task.status().error(),
+                isUnknown(task, node) ? TaskStatus.NODE_DOWN : task.status().error(),
                 Ports.text(service),
                 task.containerId());
     }
 
-    private static String state(TaskSummary task) {
-        if (task.stranded()) {
+    private static boolean isUnknown(TaskSummary task, @Nullable NodeSummary node) {
+        return task.stranded()
+                || (task.state() == TaskState.RUNNING
+                        && node != null
+                        && node.state() == NodeState.DOWN);
+    }
+
+    private static String state(TaskSummary task, @Nullable NodeSummary node) {
+        if (isUnknown(task, node)) {
             return "unknown";
         }
         if (task.status().exited() || task.interrupted() || task.state() == TaskState.SHUTDOWN) {
