@@ -137,7 +137,7 @@ public final class GroupMove {
         if (other.isPresent()
                 && !prompt.accepts(Risk.DATA_LOSS)
                 && target.hasFiles(other.get().mountpoint())
-                && (original.isEmpty() || !isEarlierCopy(volume))) {
+                && (original.isEmpty() || !(isEarlierCopy(volume) || hasOnlyShippedFiles(name)))) {
             risks.accept(
                     target.name()
                             + " has a volume "
@@ -160,6 +160,10 @@ public final class GroupMove {
                             source.copies(name, labels),
                             target.copies(name, labels)));
         }
+    }
+
+    private boolean hasOnlyShippedFiles(String volume) {
+        return target.findReported(volume).filter(LocalVolume::hasOnlyShippedFiles).isPresent();
     }
 
     /// Whether the target has what an earlier move or restore of the same data set left there.
