@@ -149,6 +149,7 @@ public final class VolumeRestore {
 
     /// What the operator has to accept; empty if the volumes have no data in this cluster yet.
     public Optional<String> findLoss() {
+        List<ClaimedVolume> leaving = Stream.concat(group.stream(), moved().stream()).toList();
         return affected().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -160,7 +161,7 @@ public final class VolumeRestore {
                                         : "; so is everything that containers wrote to "
                                                 + String.join(", ", lost())
                                                 + ", for which there is no backup")
-                                + VolumeMove.findLoss(group)
+                                + VolumeMove.findLoss(leaving)
                                         .filter(_ -> changesNode())
                                         .map(loss -> "; " + loss)
                                         .orElse(""));
