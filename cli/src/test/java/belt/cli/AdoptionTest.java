@@ -169,6 +169,24 @@ class AdoptionTest {
         assertThat(cluster.belt(10, UP).err).contains("has volume shop_data", "would have other");
         write(PROJECT.replace("depends_on: [db]", "profiles: [site]"));
         assertThat(cluster.belt(10, UP).err).contains("shop-web-1");
+
+        write(PROJECT);
+        String removedImage = "sha256:" + "2".repeat(64);
+        server.containers =
+                List.of(
+                        new ComposeContainer(
+                                "db",
+                                "shop-db-1",
+                                "shop",
+                                "db",
+                                1,
+                                removedImage,
+                                "",
+                                "running",
+                                List.of(),
+                                List.of(),
+                                List.of()));
+        assertThat(cluster.belt(10, UP).err).contains("was removed or replaced");
         assertThat(server.requests).isEmpty();
         assertThat(server.calls).isEmpty();
     }

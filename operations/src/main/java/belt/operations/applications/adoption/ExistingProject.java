@@ -348,7 +348,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         for (ComposeContainer each : containers) {
             ServiceSpec service = Objects.requireNonNull(spec.services().get(serviceOf(each)));
             if (spec.source().builds().containsKey(service.name())
-                    || each.image().equals(each.imageId())
+                    || each.image().startsWith("sha256:")
                     || ImageName.tagged(each.image()).equals(ImageName.tagged(service.image()))) {
                 if (each.imageId().isEmpty()) {
                     throw refusal(
