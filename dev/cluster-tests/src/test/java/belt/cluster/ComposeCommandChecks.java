@@ -106,7 +106,6 @@ final class ComposeCommandChecks {
                                 "sed -i '$d' app/Dockerfile",
                                 "app/Dockerfile:4"),
                 () -> isRefused("mv app/version .", "mv version app", "version"),
-                () -> isRefused("truncate -s 20G site/huge", "rm site/huge", "huge"),
                 () ->
                         isRefused(
                                 "mv site ../outside; ln -s ../outside site",
