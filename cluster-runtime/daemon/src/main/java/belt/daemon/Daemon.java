@@ -12,6 +12,7 @@ import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
 import belt.pki.tls.CurrentIdentity;
+import belt.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
@@ -44,6 +45,7 @@ public final class Daemon implements AutoCloseable {
     private final DaemonConfig config;
     private final InstantSource clock;
     private final CurrentIdentity identity = new CurrentIdentity();
+    private final EventLoops loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
     private final OwnAddresses addresses;
     private final StateLock lock;
     private final @Nullable DockerSocket dockerSocket;
@@ -71,7 +73,7 @@ public final class Daemon implements AutoCloseable {
         this.dockerSocket = DockerSocket.of(config).orElse(null);
         this.addresses = OwnAddresses.of(config);
         this.runtime = host.open(addresses, identity);
-        this.node = new ClusterNode(addresses, identity, runtime, fatal, clock);
+        this.node = new ClusterNode(addresses, identity, runtime, fatal, loops, clock);
         node.stored().resume();
         runtime.start(() ->
                 node.worker()
@@ -209,6 +211,7 @@ public final class Daemon implements AutoCloseable {
         }
         api.close();
         node.close();
+        loops.close();
         runtime.close();
         lock.close();
     }

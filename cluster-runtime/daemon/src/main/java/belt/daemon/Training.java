@@ -11,6 +11,7 @@ import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.pki.tls.CurrentIdentity;
+import belt.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -85,6 +86,7 @@ final class Training {
         var identity = new CurrentIdentity();
         var addresses = OwnAddresses.of(config);
         try (var runtime = new LocalRuntime(addresses, identity, false);
+                var loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
                 var node =
                         new ClusterNode(
                                 addresses,
@@ -93,6 +95,7 @@ final class Training {
                                 why -> {
                                     throw why;
                                 },
+                                loops,
                                 Clock.systemUTC())) {
             node.entry()
                     .init(

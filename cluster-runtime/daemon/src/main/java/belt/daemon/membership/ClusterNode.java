@@ -43,11 +43,13 @@ public final class ClusterNode implements AutoCloseable {
 
     /// @param identity set while the node is a member
     /// @param fatal ends the process: the node's state is unusable
+    /// @param loops closed by the caller, after the node
     public ClusterNode(
             OwnAddresses addresses,
             CurrentIdentity identity,
             NodeRuntime runtime,
             Consumer<BeltException> fatal,
+            EventLoops loops,
             InstantSource clock) {
         this.identity = identity;
         this.runtime = runtime;
@@ -65,6 +67,7 @@ public final class ClusterNode implements AutoCloseable {
                         (client, known) ->
                                 WorkerRole.start(
                                         addresses.config(), this, runtime, client, known, clock),
+                        loops,
                         clock);
         this.keyring = new ManagerKeyring(membership, identity, folder, nodeRoles);
         this.exit = new ClusterExit(membership, identity, folder, nodeRoles, addresses, runtime);

@@ -38,8 +38,8 @@ public final class NodeRoles implements AutoCloseable {
     private final ManagerRole.Owner owner;
     private final WorkerStart workers;
     private final InstantSource clock;
-    private final EventLoops loops = EventLoops.start(2);
-    private final StreamClient client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
+    private final EventLoops loops;
+    private final StreamClient client;
     private volatile @Nullable ManagerRole manager;
     private volatile @Nullable WorkerRole worker;
     private @Nullable NeighbourBundles neighbours;
@@ -55,7 +55,10 @@ public final class NodeRoles implements AutoCloseable {
             Supplier<Optional<DataKey>> logKey,
             ManagerRole.Owner owner,
             WorkerStart workers,
+            EventLoops loops,
             InstantSource clock) {
+        this.loops = loops;
+        this.client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
         this.config = config;
         this.identity = identity;
         this.logKey = logKey;
@@ -234,6 +237,5 @@ public final class NodeRoles implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        loops.close();
     }
 }
