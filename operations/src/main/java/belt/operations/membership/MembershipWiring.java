@@ -20,6 +20,7 @@ import belt.operations.membership.join.JoinRole;
 import belt.operations.membership.join.JoinUserData;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.join.SiteSurvey;
+import belt.operations.membership.member.Departure;
 import belt.operations.membership.member.DrainWaiter;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.ExpiredNodes;
@@ -171,6 +172,16 @@ public final class MembershipWiring {
                 access.polling(),
                 context.prompt(),
                 context.out());
+    }
+
+    public Departure departure() {
+        return new Departure(
+                access.apis(),
+                nodeChanges(),
+                access.polling(),
+                context.environment().clock(),
+                context.out(),
+                context.limits().timeout());
     }
 
     public MemberRemoval memberRemoval(Progress progress, List<NodeSummary> nodes) {

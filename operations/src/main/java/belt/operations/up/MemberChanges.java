@@ -5,7 +5,6 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.join.ClusterInit;
 import belt.operations.membership.join.Joiner;
-import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.member.ExpiredNodes;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
@@ -25,7 +24,6 @@ public record MemberChanges(
         SkippedWorkers skipped,
         ExpiredNodes expired,
         NodeChanges nodes,
-        Evacuation evacuation,
         Progress progress) {
     /// Creates a cluster on a machine; harmless if it leads one already.
     void init(String name, PoolRequest pool, int expectedNodes) throws InterruptedException {
@@ -87,10 +85,5 @@ public record MemberChanges(
 
     void setLabels(String name, Map<String, String> labels) throws InterruptedException {
         nodes.changeSpec(name, spec -> spec.withLabels(AppliedNode.merge(spec.labels(), labels)));
-    }
-
-    void remove(String name, String id, boolean manager) throws InterruptedException {
-        progress.state(name, "leaving the cluster");
-        evacuation.remove(id, manager);
     }
 }

@@ -86,8 +86,8 @@ record RiskForecast(
                                 Collectors.toMap(
                                         UpStep.ChangeRole::id, UpStep.ChangeRole::manager));
         Set<String> removed =
-                only(UpStep.RemoveNode.class, steps)
-                        .map(UpStep.RemoveNode::id)
+                only(UpStep.RemoveMachines.class, steps)
+                        .flatMap(step -> step.namesById().keySet().stream())
                         .collect(Collectors.toSet());
         var labelsById = new HashMap<String, Map<String, String>>();
         labels.forEach((name, wanted) ->
@@ -166,7 +166,7 @@ record RiskForecast(
         var leaving = new HashSet<String>();
         for (UpStep step : steps) {
             switch (step) {
-                case UpStep.RemoveNode(var name, _, _) -> leaving.add(name);
+                case UpStep.RemoveMachines removal -> leaving.addAll(removal.namesById().values());
                 case UpStep.ChangeRole(var name, _, var manager) when !manager -> leaving.add(name);
                 case UpStep.Join(_, var manager) when !manager -> {}
                 case UpStep.Repair(var names) when areWorkers(names, nodes) -> {}

@@ -44,7 +44,7 @@ public final class SkippedWorkers {
     /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, that may already have the
     /// data of a new service, or that are checked before a purchase.
     public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan) {
-        total = file.names().size();
+        total = file.names().size() + plan.currentState().made().size();
         existing = plan.currentState().machines();
         file.machines().stream()
                 .filter(group -> !group.manager())
@@ -61,7 +61,7 @@ public final class SkippedWorkers {
             switch (step) {
                 case UpStep.Join join -> joining.addAll(join.names());
                 case UpStep.CheckServers check -> check.names().forEach(optional::remove);
-                case UpStep.RemoveNode _, UpStep.RemoveMachines _ -> evicts = true;
+                case UpStep.RemoveMachines _ -> evicts = true;
                 case UpStep.SetAvailability(var names, var availability, _) ->
                         evicts |=
                                 availability == Availability.DRAIN

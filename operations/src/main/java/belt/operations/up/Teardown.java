@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.machines.machine.MachineRemover;
@@ -19,12 +20,18 @@ public record Teardown(
         StopRequest stop,
         Progress progress) {
     void remove(List<String> names) throws InterruptedException {
+        progress.expect(names.size());
+        OutcomeSummary.require(delete(names), "were not removed");
+    }
+
+    List<Outcome<Machine>> delete(List<String> names) throws InterruptedException {
         stop.check();
         List<Machine> machines = cluster.inventory().require(names);
-        progress.expect(names.size());
         cleanup.run(machines);
-        OutcomeSummary.require(remover.delete(machines), "were not removed");
-        names.forEach(name -> progress.done(name, "removed"));
+        List<Outcome<Machine>> outcomes = remover.delete(machines);
+        OutcomeSummary.values(outcomes)
+                .forEach(machine -> progress.done(machine.name(), "removed"));
+        return outcomes;
     }
 
     void forgetCluster() throws InterruptedException {

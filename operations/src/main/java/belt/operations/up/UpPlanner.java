@@ -272,11 +272,12 @@ public final class UpPlanner {
     }
 
     private static void removals(ClusterFile file, CurrentState currentState, List<UpStep> steps) {
-        List<String> specified = file.names();
+        Set<String> specified = Set.copyOf(file.names());
+        var nodes = new ArrayList<UpStep.DepartingNode>();
         new TreeMap<>(currentState.nodes())
                 .forEach((name, node) -> {
                     if (!specified.contains(name) && currentState.made().contains(name)) {
-                        steps.add(new UpStep.RemoveNode(name, node.id(), node.manager()));
+                        nodes.add(new UpStep.DepartingNode(name, node.id(), node.manager()));
                     }
                 });
         List<String> superfluous =
@@ -285,7 +286,7 @@ public final class UpPlanner {
                         .sorted(belt.core.NaturalOrder.INSTANCE)
                         .toList();
         if (!superfluous.isEmpty()) {
-            steps.add(new UpStep.RemoveMachines(superfluous));
+            steps.add(new UpStep.RemoveMachines(superfluous, List.copyOf(nodes)));
         }
     }
 }

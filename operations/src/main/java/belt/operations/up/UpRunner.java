@@ -89,10 +89,17 @@ public record UpRunner(
             switch (step) {
                 case UpStep.StartMachines(var names) -> restored.addAll(names);
                 case UpStep.Repair(var names) -> restored.addAll(names);
-                case UpStep.Deploy _ -> repairs.start();
+                case UpStep.Deploy _ -> {
+                    repairs.start();
+                    // New tasks and their volumes must not land on a departing node.
+                    for (UpStep later : steps) {
+                        if (later instanceof UpStep.RemoveMachines removal) {
+                            target.shrinking().pause(removal);
+                        }
+                    }
+                }
                 // These restart the workers, or move tasks to them.
-                case UpStep.ConfigureEngines _, UpStep.RemoveNode _, UpStep.RemoveMachines _ ->
-                        repairs.finish(stop);
+                case UpStep.ConfigureEngines _, UpStep.RemoveMachines _ -> repairs.finish(stop);
                 case UpStep.SetAvailability(_, var availability, _)
                         when availability == Availability.DRAIN ->
                         repairs.finish(stop);

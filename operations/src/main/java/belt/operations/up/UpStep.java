@@ -341,10 +341,9 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    /// Moves its tasks away, demotes it, takes it out of the cluster.
-    record RemoveNode(String name, String id, boolean manager) implements UpStep {
-        @Override
-        public PlannedChange planned() {
+    /// The node of a machine that is removed.
+    record DepartingNode(String name, String id, boolean manager) {
+        PlannedChange planned() {
             return PlannedChange.remove(
                             "node",
                             name,
@@ -353,14 +352,20 @@ public sealed interface UpStep extends Step<UpTarget> {
                                     : Phrase.of("node.remove", "drain, remove"))
                     .binding(id);
         }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.members().remove(name, id, manager);
-        }
     }
 
-    record RemoveMachines(List<String> names) implements UpStep {
+    /// Drains and removes nodes, and deletes machines as their nodes leave.
+    record RemoveMachines(List<String> names, List<DepartingNode> nodes) implements UpStep {
+        Map<String, String> namesById() {
+            return nodes.stream().collect(Collectors.toMap(DepartingNode::id, DepartingNode::name));
+        }
+
+        @Override
+        public List<PlannedChange> lines() {
+            return Stream.concat(nodes.stream().map(DepartingNode::planned), Stream.of(planned()))
+                    .toList();
+        }
+
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove("machine", String.join(", ", names), "");
@@ -368,7 +373,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.removal().remove(names);
+            target.shrinking().run(this);
         }
     }
 

@@ -8,7 +8,7 @@ public record UpTarget(
         MachineChanges machines,
         ProvisioningBatch provisioning,
         ServerCheck servers,
-        Teardown removal,
+        Shrinking shrinking,
         MemberChanges members,
         Apis apis,
         Deployment deployment,

@@ -151,7 +151,7 @@ public final class UpWiring {
                         poolCheck(),
                         teardown(progress),
                         again),
-                teardown(progress),
+                new Shrinking(nodes, membership::departure, teardown(progress), skipped, progress),
                 new MemberChanges(
                         context.cluster(),
                         apis,
@@ -160,7 +160,6 @@ public final class UpWiring {
                         skipped,
                         membership.expiredNodes(progress),
                         nodes,
-                        membership.evacuation(),
                         progress),
                 apis,
                 deployment,

@@ -20,6 +20,7 @@ import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
 import java.util.List;
+import java.util.Set;
 
 /// `belt down`.
 final class Down implements Command {
@@ -80,10 +81,7 @@ final class Down implements Command {
                 .run(() -> {
                     try (Progress progress = call.progress("down")) {
 
-                        if (!clusterContext
-                                .cluster()
-                                .inventory()
-                                .machines()
+                        if (!Set.copyOf(clusterContext.cluster().inventory().machines())
                                 .containsAll(machines)) {
                             clusterContext
                                     .cluster()

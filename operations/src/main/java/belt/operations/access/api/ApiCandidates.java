@@ -3,6 +3,7 @@ package belt.operations.access.api;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis.Targets;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -13,11 +14,13 @@ import java.util.function.Supplier;
 /// The machines that a command may call, in order of preference. Holds no state of its own.
 final class ApiCandidates {
     private final ClusterState cluster;
+    private final Inventory inventory;
     private final Targets targets;
     private final Supplier<NodeSelection> selection;
 
     ApiCandidates(ClusterState cluster, Targets targets, Supplier<NodeSelection> selection) {
         this.cluster = cluster;
+        this.inventory = cluster.inventory();
         this.targets = targets;
         this.selection = selection;
     }
@@ -40,7 +43,7 @@ final class ApiCandidates {
         var all = new ArrayList<Machine>();
         active().ifPresent(all::add);
         String first = all.isEmpty() ? "" : all.getFirst().name();
-        cluster.inventory().machines().stream()
+        inventory.machines().stream()
                 .filter(machine -> !machine.addresses().isEmpty() && !machine.name().equals(first))
                 .forEach(all::add);
         return all;
@@ -52,7 +55,7 @@ final class ApiCandidates {
 
     Machine forEngine() {
         return active().or(() ->
-                        cluster.inventory().machines().stream()
+                        inventory.machines().stream()
                                 .filter(machine -> !machine.addresses().isEmpty())
                                 .findFirst())
                 .orElseThrow(this::noMachines);
@@ -69,7 +72,7 @@ final class ApiCandidates {
 
     /// The machine of this name in the cluster's inventory.
     private Optional<Machine> findMachine(String name) {
-        return cluster.inventory().machines().stream()
+        return inventory.machines().stream()
                 .filter(machine -> machine.name().equals(name))
                 .findFirst();
     }

@@ -8,6 +8,7 @@ import belt.core.Deadline;
 import belt.core.StopRequest;
 import belt.model.Availability;
 import belt.model.TaskState;
+import belt.model.health.ServiceVerdict;
 import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeIndex;
@@ -16,11 +17,14 @@ import belt.operations.applications.service.ServiceTasks;
 import belt.operations.applications.service.ServiceWatch;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Waits until the tasks of drained nodes have stopped and their replacements run.
@@ -61,7 +65,12 @@ public final class DrainWaiter {
                 out.detail(String.valueOf(e.getMessage()));
             }
         } while (deadline.pause(INTERVAL));
-        throw new BeltException.StillRunning(
+        throw timeout(missing);
+    }
+
+    /// @param missing the names of the services that lack tasks
+    static BeltException timeout(Collection<String> missing) {
+        return new BeltException.StillRunning(
                         ServiceProblem.NO_ROOM,
                         missing.isEmpty()
                                 ? "the drained tasks did not stop in time"
@@ -84,8 +93,7 @@ public final class DrainWaiter {
     }
 
     /// Whether the proxy serves on another node, or no node could take it.
-    private static boolean hasProxyMoved(
-            ClusterClient client, ServiceSummary proxy, Set<String> ids) {
+    static boolean hasProxyMoved(ClusterClient client, ServiceSummary proxy, Set<String> ids) {
         return client.tasks().list(Map.of("service", List.of(proxy.id()))).stream()
                         .anyMatch(task ->
                                 task.running()
@@ -116,24 +124,33 @@ public final class DrainWaiter {
                 continue;
             }
             missing.add(service.name());
-            var tasks =
-                    ServiceTasks.of(
-                            client,
-                            new NodeIndex(client),
-                            service,
-                            client.tasks().upToDate(List.of(service)).sample(service));
             ServiceWatch watch = watches.computeIfAbsent(service.id(), _ -> new ServiceWatch());
-            watch.findLasting(tasks, watch.observe(tasks, clock.instant()), clock.instant())
+            findLasting(client, service, watch, clock.instant())
                     .ifPresent(finding -> {
-                        throw new BeltException.Refused(
-                                        ServiceProblem.NO_ROOM,
-                                        "tasks of "
-                                                + service.name()
-                                                + " cannot run elsewhere: "
-                                                + finding.text("it"))
-                                .withRemedy("belt service ps " + service.name());
+                        throw noRoom(service, finding);
                     });
         }
         return missing;
+    }
+
+    static Optional<ServiceVerdict.Finding> findLasting(
+            ClusterClient client, ServiceSummary service, ServiceWatch watch, Instant now) {
+        var tasks =
+                ServiceTasks.of(
+                        client,
+                        new NodeIndex(client),
+                        service,
+                        client.tasks().upToDate(List.of(service)).sample(service));
+        return watch.findLasting(tasks, watch.observe(tasks, now), now);
+    }
+
+    static BeltException noRoom(ServiceSummary service, ServiceVerdict.Finding finding) {
+        return new BeltException.Refused(
+                        ServiceProblem.NO_ROOM,
+                        "tasks of "
+                                + service.name()
+                                + " cannot run elsewhere: "
+                                + finding.text("it"))
+                .withRemedy("belt service ps " + service.name());
     }
 }

@@ -144,10 +144,7 @@ public final class Evacuation {
 
     /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster. The operator has been told of tasks
     /// that have no other place: they are not waited for.
-    public void remove(String nodeId, boolean isManager) throws InterruptedException {
-        remove(nodeId, isManager, List.of());
-    }
-
+    ///
     /// @param reassignments carried out while the node is still in the cluster, so that an interrupted command finds them again
     void remove(String nodeId, boolean isManager, List<Relocation.Reassignment> reassignments)
             throws InterruptedException {
@@ -201,15 +198,14 @@ public final class Evacuation {
                                         service.running() - countUsers(service, tasks, claimed)));
     }
 
-    private static Set<String> claimedOn(ClusterClient client, Set<String> ids) {
+    static Set<String> claimedOn(ClusterClient client, Set<String> ids) {
         return client.volumes().claims().stream()
                 .filter(claim -> ids.contains(claim.nodeId()))
                 .map(ClaimSummary::volume)
                 .collect(Collectors.toSet());
     }
 
-    private static long countUsers(
-            ServiceSummary service, List<TaskGroup> tasks, Set<String> volumes) {
+    static long countUsers(ServiceSummary service, List<TaskGroup> tasks, Set<String> volumes) {
         var used = new ServiceVolumes(service.spec());
         return tasks.stream()
                 .filter(group -> group.key().serviceId().equals(service.id()))

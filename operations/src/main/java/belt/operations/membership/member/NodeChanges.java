@@ -4,6 +4,8 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.Fanout;
+import belt.core.Outcome;
 import belt.core.Words;
 import belt.model.NodeOperations;
 import belt.model.NodeSpec;
@@ -15,14 +17,19 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Changes of a cluster's nodes. Each may be repeated, goes to any manager that answers, and waits until it has taken
 /// effect.
 public final class NodeChanges {
+
+    private static final int MAX_REQUESTS = 32;
 
     private final Apis apis;
     private final ManagerRules rules;
@@ -58,7 +65,7 @@ public final class NodeChanges {
         if (asManager) {
             rules.add(machines, manager());
         }
-        change(node, spec -> spec.withRole(role));
+        changeAll(List.of(node), spec -> spec.withRole(role));
         settle(
                 node.hostname() + " is a " + Words.lower(role),
                 () -> manager().nodes().require(nodeId).manager() == asManager);
@@ -79,7 +86,7 @@ public final class NodeChanges {
                             .ifPresent(found::set);
                     return found.get() != null;
                 });
-        change(found.get(), change);
+        changeAll(List.of(found.get()), change);
     }
 
     /// Changes many nodes without listing the cluster for each of them.
@@ -89,14 +96,18 @@ public final class NodeChanges {
             return;
         }
         var known = apis.machineNodes(list());
+        changeAll(hostnames.stream().flatMap(name -> known.find(name).stream()).toList(), change);
         for (String hostname : hostnames) {
-            Optional<NodeSummary> node = known.find(hostname);
-            if (node.isPresent()) {
-                change(node.get(), change);
-            } else {
+            if (known.find(hostname).isEmpty()) {
                 changeSpec(hostname, change);
             }
         }
+    }
+
+    /// Changes nodes in parallel.
+    public void changeAll(List<NodeSummary> nodes, UnaryOperator<NodeSpec> edit)
+            throws InterruptedException {
+        each(nodes, "updated", (client, node) -> client.nodes().change(node.id(), edit));
     }
 
     public void changeOperations(String hostname, UnaryOperator<NodeOperations> change)
@@ -106,13 +117,62 @@ public final class NodeChanges {
 
     /// Takes a node out of the cluster, whatever runs on it.
     public void remove(NodeSummary node) throws InterruptedException {
-        settle(
-                "node " + node.hostname() + " is removed",
-                () -> {
+        removeAll(List.of(node));
+    }
+
+    public void removeAll(List<NodeSummary> nodes) throws InterruptedException {
+        each(
+                nodes,
+                "removed",
+                (client, node) -> {
                     try {
-                        manager().nodes().remove(node.id(), true);
+                        client.nodes().remove(node.id(), true);
                     } catch (BeltException.NotFound _) {
                         // an attempt whose answer was lost has done it
+                    }
+                });
+    }
+
+    /// Requests that arrive together share an entry of the log. If the managers lose their leader, the unfinished ones are repeated.
+    private void each(
+            List<NodeSummary> nodes, String result, BiConsumer<ClusterClient, NodeSummary> request)
+            throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Set<String> done = ConcurrentHashMap.newKeySet();
+        settle(
+                (nodes.size() == 1
+                                ? "node " + nodes.getFirst().hostname() + " is "
+                                : nodes.size() + " nodes are ")
+                        + result,
+                () -> {
+                    ClusterClient client = manager();
+                    List<Fanout.Job<Boolean>> jobs =
+                            nodes.stream()
+                                    .filter(node -> !done.contains(node.id()))
+                                    .map(node ->
+                                            new Fanout.Job<>(
+                                                    node.hostname(),
+                                                    () -> {
+                                                        request.accept(client, node);
+                                                        return done.add(node.id());
+                                                    }))
+                                    .toList();
+                    var failures = new ConcurrentLinkedQueue<BeltException>();
+                    new Fanout(MAX_REQUESTS)
+                            .run(
+                                    jobs,
+                                    failures::isEmpty,
+                                    outcome -> {
+                                        if (outcome
+                                                instanceof
+                                                Outcome.Failed<Boolean>(_, var problem)) {
+                                            failures.add(problem);
+                                        }
+                                    });
+                    if (!failures.isEmpty()) {
+                        throw failures.remove();
                     }
                     return true;
                 });
@@ -121,17 +181,6 @@ public final class NodeChanges {
     /// A node as it is now.
     public NodeSummary require(String nodeId) throws InterruptedException {
         return read(client -> client.nodes().require(nodeId));
-    }
-
-    /// Repeats a change of a node's spec if the managers lose their leader meanwhile: the same change twice is one.
-    private void change(NodeSummary node, UnaryOperator<NodeSpec> edit)
-            throws InterruptedException {
-        settle(
-                "node " + node.hostname() + " is updated",
-                () -> {
-                    manager().nodes().change(node.id(), edit);
-                    return true;
-                });
     }
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.

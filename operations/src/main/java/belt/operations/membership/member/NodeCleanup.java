@@ -1,16 +1,20 @@
 package belt.operations.membership.member;
 
 import belt.core.Fanout;
-import belt.core.Outcome;
+import belt.core.NameRanges;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Removes belt from machines that continue to exist once belt forgets them: those of the provider `generic`. Their
 /// packages, images and other containers stay.
@@ -43,10 +47,18 @@ public final class NodeCleanup {
 
     /// A machine that cannot be cleaned up is reported, and forgotten anyway: the server may be gone permanently.
     public void run(Collection<Machine> machines) throws InterruptedException {
+        Set<String> going = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        Map<List<String>, List<Machine>> staying =
+                cluster.inventory().machines().stream()
+                        .filter(machine -> !going.contains(machine.name()))
+                        .collect(Collectors.groupingBy(Machine::addresses));
         List<Machine> servers =
                 machines.stream()
                         .filter(machine -> isFor(cluster, machine))
-                        .filter(machine -> !hasOtherName(machine, machines))
+                        .filter(machine ->
+                                !hasOtherName(
+                                        machine,
+                                        staying.getOrDefault(machine.addresses(), List.of())))
                         .toList();
         if (servers.isEmpty()) {
             return;
@@ -58,23 +70,21 @@ public final class NodeCleanup {
                                 new Fanout.Job<>(
                                         machine.name(), () -> uninstaller.clean(machine, client)))
                         .toList();
-        for (Outcome<Machine> outcome : new Fanout(parallel).run(jobs)) {
-            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
-                out.warn("beltd was not uninstalled from " + name + ": " + problem.getMessage());
-            }
-        }
+        OutcomeSummary.byReason(new Fanout(parallel).run(jobs))
+                .forEach((reason, names) ->
+                        out.warn(
+                                "beltd was not uninstalled from "
+                                        + NameRanges.of(names)
+                                        + ": "
+                                        + reason));
     }
 
     /// One server may have two names: it stays a node under the other one.
-    private boolean hasOtherName(Machine machine, Collection<Machine> going) {
+    private boolean hasOtherName(Machine machine, List<Machine> sameAddress) {
         Optional<Machine> twin =
-                cluster.inventory().machines().stream()
-                        .filter(other ->
-                                going.stream().noneMatch(each -> each.name().equals(other.name())))
+                sameAddress.stream()
+                        .filter(other -> other.ssh().port() == machine.ssh().port())
                         .filter(other -> Nodes.isNode(cluster, other))
-                        .filter(other ->
-                                other.addresses().equals(machine.addresses())
-                                        && other.ssh().port() == machine.ssh().port())
                         .findFirst();
         twin.ifPresent(other ->
                 out.warn(

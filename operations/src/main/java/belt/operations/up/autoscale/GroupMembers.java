@@ -1,10 +1,7 @@
 package belt.operations.up.autoscale;
 
 import belt.client.ClaimSummary;
-import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.core.Fanout;
-import belt.core.Outcome;
 import belt.model.NodeSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.member.NodeChanges;
@@ -15,13 +12,11 @@ import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Finds and changes the nodes and machines of groups by name.
 public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes) {
-    private static final int MAX_REQUESTS = 8;
 
     List<NodeSummary> nodes(List<String> names) throws InterruptedException {
         Map<String, NodeSummary> all = apis.machineNodes(changes.list()).byName();
@@ -56,8 +51,7 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
 
     void change(List<NodeSummary> nodes, UnaryOperator<NodeSpec> change)
             throws InterruptedException {
-        ClusterClient manager = apis.manager().client();
-        each(nodes, node -> manager.nodes().change(node.id(), change));
+        changes.changeAll(nodes, change);
     }
 
     void label(Group group, List<String> names) throws InterruptedException {
@@ -77,37 +71,6 @@ public record GroupMembers(ClusterState cluster, Apis apis, NodeChanges changes)
     }
 
     void removeNodes(List<NodeSummary> nodes) throws InterruptedException {
-        each(nodes, changes::remove);
-    }
-
-    private interface NodeWork {
-        void on(NodeSummary node) throws InterruptedException;
-    }
-
-    /// Requests that arrive together share an entry of the log.
-    private static void each(List<NodeSummary> nodes, NodeWork work) throws InterruptedException {
-        List<Fanout.Job<Boolean>> jobs =
-                nodes.stream()
-                        .map(node ->
-                                new Fanout.Job<>(
-                                        node.hostname(),
-                                        () -> {
-                                            work.on(node);
-                                            return true;
-                                        }))
-                        .toList();
-        var failed = new AtomicBoolean();
-        for (Outcome<Boolean> outcome :
-                new Fanout(MAX_REQUESTS)
-                        .run(
-                                jobs,
-                                () -> !failed.get(),
-                                each ->
-                                        failed.compareAndSet(
-                                                false, each instanceof Outcome.Failed))) {
-            if (outcome instanceof Outcome.Failed<Boolean>(_, var problem)) {
-                throw problem;
-            }
-        }
+        changes.removeAll(nodes);
     }
 }

@@ -61,8 +61,9 @@ public record GroupRemoval(
                 .filter(machine ->
                         !withNode.contains(machine.name()) && !vanished.contains(machine.id()))
                 .forEach(machine -> going.remove(machine.name()));
+        var late = new ArrayList<BeltException>();
         try {
-            List<NodeSummary> staying = empty(marked);
+            List<NodeSummary> staying = empty(marked, late);
             keep(staying);
             staying.forEach(node -> going.remove(mapping.nameOf(node)));
         } catch (BeltException e) {
@@ -76,26 +77,40 @@ public record GroupRemoval(
         members.removeNodes(
                 marked.stream().filter(node -> going.contains(mapping.nameOf(node))).toList());
         OutcomeSummary.require(removed, "were not removed");
+        if (!late.isEmpty()) {
+            throw late.getFirst();
+        }
     }
 
     /// Moves the tasks away: those of one node at a time.
     ///
+    /// @param late receives the drains that timed out; their nodes stay without holding back the others
     /// @return those that must stay after all: they have come back, or have data, which a task may write as late as its shutdown
-    private List<NodeSummary> empty(List<NodeSummary> nodes) throws InterruptedException {
+    private List<NodeSummary> empty(List<NodeSummary> nodes, List<BeltException> late)
+            throws InterruptedException {
         var room = new Room(apis.manager().client(), nodes);
-        List<NodeSummary> going = removable(nodes, room);
-        for (NodeSummary node : going) {
-            if (node.ready() && !room.isEmpty(node)) {
-                evacuation.drain(List.of(node));
-            }
-        }
+        var going = new ArrayList<>(removable(nodes, room));
+        var batches = new ArrayList<List<NodeSummary>>();
+        going.stream()
+                .filter(node -> node.ready() && !room.isEmpty(node))
+                .forEach(node -> batches.add(List.of(node)));
         // what global services run there gets its time to end
-        for (List<NodeSummary> some :
-                going.stream()
-                        .filter(node -> node.ready() && room.isEmpty(node) && !room.isUnused(node))
-                        .gather(Gatherers.windowFixed(MAX_DRAINED))
-                        .toList()) {
-            evacuation.drain(some);
+        going.stream()
+                .filter(node -> node.ready() && room.isEmpty(node) && !room.isUnused(node))
+                .gather(Gatherers.windowFixed(MAX_DRAINED))
+                .forEach(batches::add);
+        for (List<NodeSummary> batch : batches) {
+            // After a timeout a service may lack tasks, so no further ones are moved.
+            if (!late.isEmpty() && !room.isEmpty(batch.getFirst())) {
+                going.removeAll(batch);
+                continue;
+            }
+            try {
+                evacuation.drain(batch);
+            } catch (BeltException.StillRunning e) {
+                late.add(e);
+                going.removeAll(batch);
+            }
         }
         Set<String> wereUp =
                 going.stream()

@@ -7,6 +7,7 @@ import belt.operations.workspace.state.ClusterState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Summarises the outcomes of many nodes.
@@ -50,13 +51,22 @@ public final class OutcomeSummary {
         if (failed.size() == outcomes.size() && (failed.size() == 1 || sameReason)) {
             throw failed.getFirst().problem();
         }
-        var byReason = new LinkedHashMap<String, List<String>>();
-        failed.forEach(
-                f -> byReason.computeIfAbsent(reason(f), _ -> new ArrayList<>()).add(f.node()));
+
         throw new BeltException.PartlyFailed(
                 CoreProblem.NODES_FAILED,
                 failed.size() + " of " + outcomes.size() + " nodes " + what,
-                byReason);
+                byReason(failed));
+    }
+
+    /// The names of the nodes that failed, by {@link #reason}.
+    public static Map<String, List<String>> byReason(List<? extends Outcome<?>> outcomes) {
+        var byReason = new LinkedHashMap<String, List<String>>();
+        for (Outcome<?> outcome : outcomes) {
+            if (outcome instanceof Outcome.Failed<?> failed) {
+                byReason.computeIfAbsent(reason(failed), _ -> new ArrayList<>()).add(failed.node());
+            }
+        }
+        return byReason;
     }
 
     /// A failure's message without the node that it begins with, maybe with its address in brackets, or without the

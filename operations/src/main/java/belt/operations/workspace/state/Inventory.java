@@ -9,6 +9,7 @@ import belt.core.ShellWords;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.provider.Machine;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The machines that belt knows of, one JSON object a line. Read on every command, hence by a hand-written scanner;
 /// written as a whole, atomically, under the cluster's lock.
@@ -27,6 +29,11 @@ public final class Inventory {
     private final Path file;
     private final StateFormat format;
     private final Access access;
+
+    /// The last result of {@link #read}, which is reused while the file has the same content.
+    private volatile @Nullable Parsed parsed;
+
+    private record Parsed(ByteBuffer content, Reading reading) {}
 
     Inventory(Path file, Access access) {
         this(file, StateFormat.FIRST, access);
@@ -88,6 +95,15 @@ public final class Inventory {
     /// @throws BeltException.Refused if a newer belt wrote it
     public Reading read() {
         byte[] bytes = StateFiles.readBytes(file).orElse(new byte[0]);
+        Parsed last = parsed;
+        if (last == null || !last.content().equals(ByteBuffer.wrap(bytes))) {
+            last = new Parsed(ByteBuffer.wrap(bytes), parse(bytes));
+            parsed = last;
+        }
+        return last.reading();
+    }
+
+    private Reading parse(byte[] bytes) {
         var machines = new ArrayList<Machine>();
         var broken = new ArrayList<Journal.Broken>();
         var reader = new JsonReader(bytes, 0, bytes.length);
@@ -262,8 +278,9 @@ public final class Inventory {
 
     /// Takes machines out by name.
     public void remove(Collection<String> names) {
+        Set<String> removed = Set.copyOf(names);
         List<Machine> kept =
-                machines().stream().filter(machine -> !names.contains(machine.name())).toList();
+                machines().stream().filter(machine -> !removed.contains(machine.name())).toList();
         save(kept);
         nodeIds().retain(kept);
     }

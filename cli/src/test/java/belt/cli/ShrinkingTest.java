@@ -1,0 +1,83 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.command.Exit;
+import belt.client.NodeSummary;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.model.Availability;
+import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `belt up` with fewer machines, of which one is dead and one never stops its tasks.
+@Tag("slow")
+class ShrinkingTest {
+    private static final String UP = "up --accept-risk data-loss --timeout ";
+
+    @Test
+    void movesEachTaskOnceAndKeepsNodesWhoseTasksDoNotStartElsewhere() throws Exception {
+        try (var cluster = HostedCluster.start(6, "swarm join node1 'node[2:6]'")) {
+            var state = new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE);
+            Files.write(
+                    state.folder().resolve("made-by-up"),
+                    state.inventory().machines().stream().map(Machine::id).toList());
+            FakeTasks tasks = cluster.hosts().nodes().tasks();
+            cluster.belt(
+                    "service create -d --name agent --mode global --stop-grace-period 1ms hello");
+            cluster.belt(
+                    "service create -d --name web --replicas 4 --constraint node.hostname!=node5 --constraint node.hostname!=node6 hello");
+            cluster.hosts().nodes().awaitRunning("web", 4);
+            cluster.hosts().nodes().awaitRunning("agent", 6);
+            int started = tasks.all().size();
+            cluster.host("node5").switchOff();
+            FakeTasks.Rule hanging = tasks.hang(FakeTasks.Step.STOP, FakeTask.onNode("node6"));
+            FakeTasks.Rule unhealthy = tasks.hang(FakeTasks.Step.START, FakeTask.ofService("web"));
+
+            describe(cluster, "");
+            assertThat(cluster.belt(Exit.PARTLY_FAILED, UP + "2s").err)
+                    .contains("web did not start elsewhere in time", "did not stop in time");
+            assertThat(tasks.running()).filteredOn(FakeTask.ofService("web")).hasSize(3);
+            assertThat(state.inventory().machines())
+                    .extracting(Machine::name)
+                    .containsExactly("node1", "node2", "node3", "node4");
+
+            // A rerun does not take down a second replica.
+            cluster.belt(Exit.PARTLY_FAILED, UP + "1s");
+            assertThat(tasks.running())
+                    .filteredOn(FakeTask.ofService("web"))
+                    .hasSizeGreaterThanOrEqualTo(3);
+
+            String spared =
+                    cluster.nodes().stream()
+                            .filter(node -> node.availability() == Availability.PAUSE)
+                            .findFirst()
+                            .orElseThrow()
+                            .hostname();
+            hanging.lift();
+            unhealthy.lift();
+            describe(cluster, ", {name: " + spared + "}");
+            cluster.belt(UP + "1m");
+            assertThat(cluster.nodes())
+                    .allMatch(node -> node.availability() == Availability.ACTIVE)
+                    .extracting(NodeSummary::hostname)
+                    .containsExactlyInAnyOrder("node1", spared);
+            assertThat(state.inventory().machines()).hasSize(2);
+            assertThat(tasks.running()).filteredOn(FakeTask.ofService("web")).hasSize(4);
+            assertThat(tasks.all()).hasSize(started + 2);
+        }
+    }
+
+    private static void describe(HostedCluster cluster, String workers) throws IOException {
+        Files.writeString(
+                cluster.folder().resolve("belt.yaml"),
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}"
+                        + workers
+                        + "]\n");
+    }
+}

@@ -1,0 +1,113 @@
+package belt.operations.up;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.model.Availability;
+import belt.model.NodeSpec;
+import belt.operations.Progress;
+import belt.operations.membership.member.Departure;
+import belt.operations.membership.member.NodeChanges;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.provider.Machine;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Removes the nodes and machines that a cluster file no longer names. A node leaves the cluster before its machine is deleted, so the next
+/// plan finds whatever an interrupted run has left.
+public record Shrinking(
+        NodeChanges changes,
+        Supplier<Departure> departures,
+        Teardown teardown,
+        SkippedWorkers skipped,
+        Progress progress) {
+    /// Each batch rewrites the inventory and may list the provider's machines, so their number does not grow with the cluster.
+    private static final int BATCHES = 8;
+
+    /// Stops scheduling on all departing nodes, so that no task moves twice.
+    ///
+    /// @return the nodes as they were before
+    List<NodeSummary> pause(UpStep.RemoveMachines step) throws InterruptedException {
+        if (step.nodes().isEmpty()) {
+            return List.of();
+        }
+        Set<String> ids = step.namesById().keySet();
+        List<NodeSummary> nodes =
+                changes.list().stream().filter(node -> ids.contains(node.id())).toList();
+        changes.changeAll(
+                nodes.stream().filter(node -> node.availability() == Availability.ACTIVE).toList(),
+                spec -> restrict(spec, Availability.PAUSE));
+        return nodes;
+    }
+
+    /// Records the availability as the file's, so that `up` reverts it if the file names the machine again. A node that an operator had
+    /// paused or drained does not become active that way.
+    private static NodeSpec restrict(NodeSpec spec, Availability availability) {
+        AppliedNode applied = AppliedNode.of(spec.labels());
+        NodeSpec restricted = spec.withAvailability(availability);
+        return spec.availability() == Availability.ACTIVE
+                        || applied.availability().equals(Optional.of(spec.availability()))
+                ? restricted.withLabels(
+                        applied.withAvailability(Optional.of(availability))
+                                .writtenTo(spec.labels()))
+                : restricted;
+    }
+
+    void run(UpStep.RemoveMachines step) throws InterruptedException {
+        progress.expect(step.names().size());
+        List<NodeSummary> nodes = pause(step);
+        Map<String, String> names = step.namesById();
+        Function<NodeSummary, String> nameOf = node -> Objects.requireNonNull(names.get(node.id()));
+        var deletable = new LinkedHashSet<>(step.names());
+        for (NodeSummary node : nodes) {
+            deletable.remove(nameOf.apply(node));
+            progress.state(nameOf.apply(node), "leaving the cluster");
+        }
+        if (!nodes.isEmpty()) {
+            departures
+                    .get()
+                    .run(
+                            nodes,
+                            spec -> restrict(spec, Availability.DRAIN),
+                            new Departure.Listener() {
+                                @Override
+                                public void left(List<NodeSummary> gone)
+                                        throws InterruptedException {
+                                    gone.stream().map(nameOf).forEach(deletable::add);
+                                    if (deletable.size() * BATCHES >= step.names().size()) {
+                                        delete(deletable);
+                                    }
+                                }
+
+                                @Override
+                                public void stays(NodeSummary node, BeltException reason) {
+                                    skip(nameOf.apply(node), reason);
+                                }
+                            });
+        }
+        if (!deletable.isEmpty()) {
+            delete(deletable);
+        }
+    }
+
+    /// Empties the set.
+    private void delete(Set<String> names) throws InterruptedException {
+        for (Outcome<Machine> outcome : teardown.delete(List.copyOf(names))) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
+                skip(name, problem);
+            }
+        }
+        names.clear();
+    }
+
+    private void skip(String name, BeltException reason) {
+        progress.failed(name, "not removed");
+        skipped.skip(name, reason);
+    }
+}
