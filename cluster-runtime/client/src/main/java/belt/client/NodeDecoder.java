@@ -89,7 +89,8 @@ final class NodeDecoder {
                 json.text("BeltSite"),
                 json.text("BeltPublicAddr"),
                 (int) json.number("BeltMTU"),
-                false);
+                false,
+                "");
     }
 
     private static EngineDescription engine(JsonObject json) {

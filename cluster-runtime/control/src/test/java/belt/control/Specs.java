@@ -109,6 +109,7 @@ public final class Specs {
                 NodeDescription.NETWORKS,
                 NodeDescription.HTTPS,
                 NodeDescription.PROXY_OPTIONS,
+                NodeDescription.DNS,
                 NodeDescription.VOLUMES,
                 NodeDescription.STATE_RESOURCES);
     }

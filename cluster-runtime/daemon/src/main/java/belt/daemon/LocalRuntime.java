@@ -27,6 +27,7 @@ import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
+import belt.daemon.config.PublicIpv6;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
@@ -89,7 +90,7 @@ final class LocalRuntime implements NodeHost {
     /// Stays true: a package that is missing for a moment must not interrupt running tasks.
     private volatile boolean encrypts;
 
-    private volatile Link link = new Link("", 0);
+    private volatile Link link = new Link("", 0, "");
     private final NodeDescriber describer;
     private final List<Runnable> toClose = new CopyOnWriteArrayList<>();
     private volatile Runnable onChange = () -> {};
@@ -258,7 +259,7 @@ final class LocalRuntime implements NodeHost {
                         if (number % WHOLE == 0) {
                             changed |= describer.refresh();
                             changed |= renewTunnelKey();
-                            changed |= mtu() != readLink().mtu();
+                            changed |= !link().equals(readLink());
                         } else if (!encrypts) { // another site may wait for this node
                             changed |= renewTunnelKey();
                         }
@@ -312,16 +313,16 @@ final class LocalRuntime implements NodeHost {
         return labels;
     }
 
-    private record Link(String dataPath, int mtu) {}
+    private record Link(String dataPath, int mtu, String publicIpv6) {}
 
     /// Reading it lists all interfaces, so it is kept until the next look at the host or another data path.
-    private int mtu() {
+    private Link link() {
         Link known = link;
-        return (known.dataPath().equals(addresses.dataPath()) ? known : readLink()).mtu();
+        return known.dataPath().equals(addresses.dataPath()) ? known : readLink();
     }
 
     private Link readLink() {
-        var read = new Link(addresses.dataPath(), addresses.mtu());
+        var read = new Link(addresses.dataPath(), addresses.mtu(), PublicIpv6.ofThisHost());
         link = read;
         return read;
     }
@@ -332,7 +333,8 @@ final class LocalRuntime implements NodeHost {
                 .latest()
                 .withDataPath(addresses.ownDataPath())
                 .withTunnelKey(tunnelKey())
-                .withLink(addresses.location(), mtu());
+                .withLink(addresses.location(), link().mtu())
+                .withPublicIpv6(link().publicIpv6());
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.List;
 /// @param publicAddress the address at which other sites reach it; empty if it has none
 /// @param mtu of the interface that has its data path; 0 if unknown
 /// @param shuttingDown whether its machine has announced a shutdown or reboot; the leader clears it if the node stays down
+/// @param publicIpv6 the IPv6 address at which visitors reach it; empty if it has none
 public record NodeDescription(
         String hostname,
         Platform platform,
@@ -34,7 +35,8 @@ public record NodeDescription(
         String site,
         String publicAddress,
         int mtu,
-        boolean shuttingDown) {
+        boolean shuttingDown,
+        String publicIpv6) {
     /// The node supports secrets and configs: it stores them as a manager, and passes them to tasks as a worker.
     public static final String FILES = "files";
 
@@ -93,6 +95,9 @@ public record NodeDescription(
     /// As the leader, the node supports proxy settings, wildcard and h2c routes, HTTPS key rotation and lists of ids in `node.id`.
     public static final String PROXY_OPTIONS = "proxy-options";
 
+    /// As the leader, the node manages DNS records and obtains wildcard certificates.
+    public static final String DNS = "dns";
+
     /// The node answers diagnostic queries that the leader sends over its session.
     public static final String QUERIES = "queries";
 
@@ -125,7 +130,8 @@ public record NodeDescription(
                 "",
                 "",
                 0,
-                false);
+                false,
+                "");
     }
 
     /// A node that reports no routes.
@@ -166,7 +172,8 @@ public record NodeDescription(
                 site,
                 publicAddress,
                 mtu,
-                shuttingDown);
+                shuttingDown,
+                publicIpv6);
     }
 
     public NodeDescription withTunnelKey(String other) {
@@ -184,7 +191,8 @@ public record NodeDescription(
                 site,
                 publicAddress,
                 mtu,
-                shuttingDown);
+                shuttingDown,
+                publicIpv6);
     }
 
     public NodeDescription withLink(Location location, int linkMtu) {
@@ -202,7 +210,8 @@ public record NodeDescription(
                 location.site(),
                 location.publicAddress(),
                 linkMtu,
-                shuttingDown);
+                shuttingDown,
+                publicIpv6);
     }
 
     public NodeDescription withShuttingDown(boolean other) {
@@ -220,6 +229,26 @@ public record NodeDescription(
                 site,
                 publicAddress,
                 mtu,
+                other,
+                publicIpv6);
+    }
+
+    public NodeDescription withPublicIpv6(String other) {
+        return new NodeDescription(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu,
+                shuttingDown,
                 other);
     }
 
@@ -258,7 +287,8 @@ public record NodeDescription(
                 site,
                 publicAddress,
                 mtu,
-                shuttingDown);
+                shuttingDown,
+                publicIpv6);
     }
 
     /// Whether its beltd supports a replacement of the cluster's CA.
@@ -303,6 +333,10 @@ public record NodeDescription(
 
     public boolean knowsProxyOptions() {
         return features.contains(PROXY_OPTIONS);
+    }
+
+    public boolean knowsDns() {
+        return features.contains(DNS);
     }
 
     public boolean knowsHttps() {

@@ -24,7 +24,8 @@ public enum ProblemKind {
     CERTIFICATE_MISSING,
     CERTIFICATE_EXPIRING,
     AUTOSCALER_STUCK,
-    WEBHOOK_FAILING;
+    WEBHOOK_FAILING,
+    DNS_FAILING;
 
     /// The name in the API, metrics and alerts, such as `node-down`.
     public String id() {

@@ -8,6 +8,9 @@ import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
+import belt.model.dns.DnsSettings;
+import belt.model.dns.DnsStatus;
+import belt.model.dns.DnsWithdrawal;
 import belt.model.health.AlertDelivery;
 import belt.model.health.AlertReceiver;
 import java.util.List;
@@ -24,6 +27,9 @@ public final class ResourceTypes {
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,
+                    DnsSettings.KIND,
+                    DnsStatus.KIND,
+                    DnsWithdrawal.KIND,
                     GroupDecision.KIND,
                     GroupPolicy.KIND,
                     GroupStatus.KIND,

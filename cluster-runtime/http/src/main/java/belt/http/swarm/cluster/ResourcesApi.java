@@ -13,6 +13,7 @@ import belt.model.Meta;
 import belt.model.ResourceChange;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
+import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ResourceTypes;
 import belt.model.state.StackReleases;
@@ -104,7 +105,10 @@ public final class ResourcesApi {
             ReleaseCheck.check(leading.store(), ClientRole.of(exchange, leading.store()), resource);
         }
         Bytes secret = bytes(body, "Secret");
-        boolean hasSecret = !type.access().mountedBy().isEmpty() || type.equals(AlertReceiver.KIND);
+        boolean hasSecret =
+                !type.access().mountedBy().isEmpty()
+                        || type.equals(AlertReceiver.KIND)
+                        || type.equals(DnsSettings.KIND);
         if (hasSecret != (secret.length() > 0)) {
             throw ApiError.badRequest(
                     type.name()
