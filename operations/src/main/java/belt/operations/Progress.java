@@ -15,6 +15,9 @@ public interface Progress extends AutoCloseable {
         state(node, what);
     }
 
+    /// The provider has accepted the order for a machine.
+    default void ordered(String node) {}
+
     /// A node is finished.
     void done(String node, String what);
 

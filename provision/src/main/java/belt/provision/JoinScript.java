@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /// @param cluster the cluster's name
 /// @param places where the machines will be, at least one
 /// @param tunnels whether they need WireGuard, because the cluster has several sites
+/// @param sitePeers whether the managers can redirect a download to a worker in the machine's own site
 /// @param rootPem the cluster's root certificate
 /// @param bundles the node bundles that those managers serve, one per architecture
 /// @param engine whether it gets an engine
@@ -30,6 +31,7 @@ public record JoinScript(
         String cluster,
         List<Place> places,
         boolean tunnels,
+        boolean sitePeers,
         String rootPem,
         List<NodeBundle> bundles,
         boolean engine,
@@ -85,7 +87,9 @@ public record JoinScript(
                         new NodeFile.JoinScript(
                                 cluster,
                                 cases(),
+                                networks(),
                                 tunnels,
+                                sitePeers,
                                 bundles.stream()
                                         .map(each ->
                                                 new NodeFile.JoinScript.Bundle(
@@ -107,7 +111,11 @@ public record JoinScript(
         for (Place place : places) {
             cases.add(
                     new NodeFile.JoinScript.Place(
-                            cases.size() == places.size() - 1 ? "*" : word(place.region()),
+                            cases.size() == places.size() - 1
+                                    ? "*"
+                                    : networks().isEmpty()
+                                            ? word(place.region())
+                                            : String.join("|", place.site().ranges()),
                             place.site().name(),
                             String.join(" ", place.site().ranges()),
                             place.managers().stream()
@@ -119,6 +127,22 @@ public record JoinScript(
                                     .collect(Collectors.joining(" "))));
         }
         return cases;
+    }
+
+    /// The ranges by which a machine finds its site where its region does not tell, as with Hetzner's networks of 100 servers; otherwise empty.
+    private String networks() {
+        boolean byRegion =
+                places.stream()
+                        .allMatch(each ->
+                                !each.region().isEmpty()
+                                        && each.site().name().contains(word(each.region())));
+        return places.size() == 1
+                        || byRegion
+                        || places.stream().anyMatch(each -> each.site().ranges().isEmpty())
+                ? ""
+                : places.stream()
+                        .flatMap(each -> each.site().ranges().stream())
+                        .collect(Collectors.joining(" "));
     }
 
     /// A region as a word of the script; providers take its name in any case.

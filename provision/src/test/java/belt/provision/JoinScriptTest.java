@@ -40,6 +40,7 @@ class JoinScriptTest {
                                                 .map(JoinScript.Manager::near)
                                                 .toList())),
                         false,
+                        true,
                         ROOT,
                         List.of(
                                 new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
@@ -130,6 +131,7 @@ class JoinScriptTest {
                                         new Site("digitalocean/ams3", List.of(), true),
                                         List.of(far))),
                         true,
+                        true,
                         ROOT,
                         List.of(
                                 new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
@@ -193,6 +195,49 @@ class JoinScriptTest {
                 .isEqualTo("aws/eu-west-1 172.31.0.9 203.0.113.9 172.31.0.1:2377");
         assertThat(found(folder, "eu-west-1", "172.31.0.9", "{}"))
                 .isEqualTo("aws/eu-west-1 172.31.0.9 172.31.0.1:2377");
+    }
+
+    @Test
+    void aServerFindsItsSiteByItsNetworkIfOneRegionHasSeveral()
+            throws IOException, InterruptedException {
+        var places =
+                Stream.of(0, 1, 2)
+                        .map(n ->
+                                new JoinScript.Place(
+                                        n == 0 ? "fsn1" : "",
+                                        new Site(
+                                                "hetzner/" + n,
+                                                List.of("172.16." + n + ".0/24"),
+                                                true),
+                                        List.of(JoinScript.Manager.near("172.16.0.2:2377"))))
+                        .toList();
+        String text =
+                new JoinScript(
+                                "demo",
+                                places,
+                                true,
+                                true,
+                                ROOT,
+                                List.of(
+                                        new NodeBundle(
+                                                Path.of("x"), "a".repeat(64), "0.1.0", "x86_64")),
+                                true,
+                                List.of(),
+                                new SysctlProfile(300, 100),
+                                "",
+                                EngineOptions.NONE)
+                        .text(new NodeFileRenderer());
+
+        assertThat(
+                        run(
+                                "set -eu; address=A; ip() { [ $6 != 172.16.1.0/24 ] || echo inet; }\n"
+                                        + between(
+                                                JoinScript.filled(text, List.of("w1"), "fsn1", "T"),
+                                                "names=",
+                                                "version=")
+                                        + between(text, "direct=", "fetch()")
+                                        + "echo \"$ranges $direct\""))
+                .isEqualTo("172.16.1.0/24 ?for=A,hetzner/1");
     }
 
     @Test

@@ -48,6 +48,7 @@ public final class FakeType implements ProviderType {
         }
         if (hardware.readsUserData()) {
             all.add(Capability.USER_DATA);
+            all.add(Capability.HOST_KEYS);
         }
         return all;
     }

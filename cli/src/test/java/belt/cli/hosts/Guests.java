@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The machines of the provider `booting`. Nothing logs in to them: as the script of the first boot does, each leaves its ticket
-/// for a new beltd, which asks to be let in. The object's lock guards the lists.
+/// for a new beltd, which asks to be let in. A machine whose name starts with `dead` never does. The object's lock guards the lists.
 public final class Guests {
     private final TestCluster cluster;
     private final Map<String, TestNode> running = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class Guests {
         TestNode node = cluster.machine(name);
         running.put(name, node);
         boots.add(name);
-        if (joining) {
+        if (joining && !name.startsWith("dead")) {
             Path order = JoinOrder.file(node.config());
             Files.createDirectories(order.getParent());
             Files.writeString(

@@ -2,9 +2,14 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.Words;
+import belt.model.Availability;
+import belt.model.NodeSpec;
+import belt.spec.json.SpecCodec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// Creates a cluster, and lets nodes join and leave it.
 public final class MembershipClient {
@@ -42,6 +47,12 @@ public final class MembershipClient {
     /// @param managers their addresses with the cluster port
     /// @return false if the join takes longer than the request, and continues in the background
     public boolean join(List<String> managers, Secret token, String advertise) {
+        return join(managers, token, advertise, Availability.ACTIVE);
+    }
+
+    /// The same for a node that starts with this availability.
+    public boolean join(
+            List<String> managers, Secret token, String advertise, Availability availability) {
         try {
             api.post(
                     "/swarm/join",
@@ -49,6 +60,7 @@ public final class MembershipClient {
                             .put("0.0.0.0:2377", "ListenAddr")
                             .put(advertise, "AdvertiseAddr")
                             .put(managers, "RemoteAddrs")
+                            .put(Words.lower(availability), "Availability")
                             .put(token.reveal(), "JoinToken"));
             return true;
         } catch (BeltException e) {
@@ -77,14 +89,31 @@ public final class MembershipClient {
     /// @param batch identifies the group of machines
     /// @param names the machines that may join, once each
     /// @param valid how long it is valid from now on
+    /// @param specs the initial labels and availability, by machine name
     public void putTicket(
-            String id, String role, String batch, List<String> names, Duration valid) {
+            String id,
+            String role,
+            String batch,
+            List<String> names,
+            Duration valid,
+            Map<String, NodeSpec> specs) {
+        var nodes =
+                names.stream()
+                        .filter(specs::containsKey)
+                        .map(name ->
+                                Map.of(
+                                        "Name",
+                                        name,
+                                        "Spec",
+                                        SpecCodec.NODE.encode(specs.get(name))))
+                        .toList();
         api.put(
                 "/belt/v1/tickets/" + id,
                 JsonObject.empty()
                         .put(role, "Role")
                         .put(batch, "Batch")
                         .put(names, "Names")
+                        .put(nodes, "Nodes")
                         .put(valid.toSeconds(), "Seconds"));
     }
 

@@ -112,6 +112,9 @@ final class NodeDecoder {
         if (json.flag("BeltRoutes")) {
             features.add(NodeDescription.HTTPS);
         }
+        if (json.flag("BeltTicketSpecs")) {
+            features.add(NodeDescription.TICKET_SPECS);
+        }
         if (json.flag("BeltImages")) {
             features.add(NodeDescription.IMAGES);
         }

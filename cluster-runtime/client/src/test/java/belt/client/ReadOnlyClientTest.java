@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,9 @@ class ReadOnlyClientTest {
                                 () -> client.nodes().remove("node1", true),
                                 () ->
                                         client.membership()
-                                                .putTicket("id", "worker", "", List.of(), timeout),
+                                                .putTicket(
+                                                        "id", "worker", "", List.of(), timeout,
+                                                        Map.of()),
                                 () -> client.images().load(Upload.NOTHING, _ -> {}));
                 for (Runnable change : changes) {
                     assertThatThrownBy(change::run)

@@ -3,6 +3,7 @@ package belt.model;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A join ticket for the machines of one creation call: each named machine may join with it once, until it expires. The
@@ -15,11 +16,29 @@ import java.util.Optional;
 /// @param names names of the machines that may join with it
 /// @param expires end of validity; an admitted machine may repeat its request later
 /// @param uses the machines that have joined with it
+/// @param specs the labels and availability with which workers start, by name; a worker without an entry gets the defaults
 public record JoinTicket(
-        String id, Role role, String batch, List<String> names, Instant expires, List<Use> uses) {
+        String id,
+        Role role,
+        String batch,
+        List<String> names,
+        Instant expires,
+        List<Use> uses,
+        Map<String, NodeSpec> specs) {
     public JoinTicket {
         names = List.copyOf(names);
         uses = List.copyOf(uses);
+        specs = Map.copyOf(specs);
+    }
+
+    public JoinTicket(
+            String id,
+            Role role,
+            String batch,
+            List<String> names,
+            Instant expires,
+            List<Use> uses) {
+        this(id, role, batch, names, expires, uses, Map.of());
     }
 
     /// The use of the ticket by one machine.
@@ -46,6 +65,6 @@ public record JoinTicket(
     public JoinTicket with(Use use) {
         var all = new ArrayList<>(uses);
         all.add(use);
-        return new JoinTicket(id, role, batch, names, expires, all);
+        return new JoinTicket(id, role, batch, names, expires, all, specs);
     }
 }

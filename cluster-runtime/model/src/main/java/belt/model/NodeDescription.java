@@ -68,6 +68,9 @@ public record NodeDescription(
     /// The node keeps claims on volumes as a manager.
     public static final String CLAIMS = "claims";
 
+    /// As a manager, the node applies the node specs of join tickets, issues first API certificates, and finds bundle sources by site.
+    public static final String TICKET_SPECS = "ticket-specs";
+
     /// The node keeps and fetches the images of the cluster, and tracks them as the leader.
     public static final String IMAGES = "images";
 

@@ -50,7 +50,8 @@ final class Tickets {
                         wanted.batch(),
                         wanted.names(),
                         wanted.expires(),
-                        uses));
+                        uses,
+                        wanted.specs()));
     }
 
     /// Whether a machine that joined with it still waits for approval.

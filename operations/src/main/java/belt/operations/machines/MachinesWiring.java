@@ -166,11 +166,15 @@ public final class MachinesWiring {
     }
 
     public MachineCreator creator(Progress progress) {
+        return creator(progress, CreationOperations::asWritten);
+    }
+
+    public MachineCreator creator(Progress progress, Function<Creation, FirstBoot> boots) {
         return new MachineCreator(
                 context.cluster(),
                 workspace.providers(),
                 workspace.keys(),
-                creations(progress),
+                creations(progress, boots),
                 operatorAddress(),
                 inventoryUpdates(),
                 context.environment().clock(),

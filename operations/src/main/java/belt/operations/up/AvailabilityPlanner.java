@@ -1,10 +1,14 @@
 package belt.operations.up;
 
+import belt.core.spot.SpotLabels;
 import belt.model.Availability;
+import belt.model.NodeOperations;
+import belt.model.NodeSettings;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +20,26 @@ final class AvailabilityPlanner {
     private record Change(Availability availability, boolean declared) {}
 
     private AvailabilityPlanner() {}
+
+    /// The availability that the file sets, by machine name.
+    static Map<String, Availability> declared(ClusterFile file) {
+        var declared = new HashMap<String, Availability>();
+        for (ClusterFile.Machines group : file.machines()) {
+            group.availability()
+                    .ifPresent(value -> group.names().forEach(name -> declared.put(name, value)));
+        }
+        return declared;
+    }
+
+    /// Whether belt has drained the node for a spot interruption, an evacuation or its removal. The file applies again when that is over.
+    static boolean isDrainedByBelt(NodeSettings settings, Availability availability) {
+        NodeOperations operations = settings.operations();
+        return availability != Availability.ACTIVE
+                && (settings.toMap().containsKey(SpotLabels.DRAIN_REASON)
+                        || operations.evacuated() != null
+                        || operations.successor() != null
+                        || operations.retirement() != null);
+    }
 
     /// Nodes are activated before others are drained, so that evicted tasks have a place to go.
     ///
@@ -31,6 +55,9 @@ final class AvailabilityPlanner {
         for (ClusterFile.Machines group : file.machines()) {
             for (String name : group.names().stream().filter(selected).toList()) {
                 CurrentState.PresentNode node = nodes.get(name);
+                if (node != null && isDrainedByBelt(node.settings(), node.availability())) {
+                    continue;
+                }
                 Availability actual = node == null ? Availability.ACTIVE : node.availability();
                 Optional<Availability> applied =
                         node == null

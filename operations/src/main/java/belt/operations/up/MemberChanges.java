@@ -76,14 +76,16 @@ public record MemberChanges(
         nodes.changeSpecs(
                 names,
                 spec ->
-                        spec.withAvailability(availability)
-                                .withLabels(
-                                        AppliedNode.of(spec.labels())
-                                                .withAvailability(applied)
-                                                .writtenTo(spec.labels())));
+                        AvailabilityPlanner.isDrainedByBelt(spec.settings(), spec.availability())
+                                ? spec
+                                : spec.withAvailability(availability)
+                                        .withLabels(
+                                                AppliedNode.of(spec.labels())
+                                                        .withAvailability(applied)
+                                                        .writtenTo(spec.labels())));
     }
 
-    void setLabels(String name, Map<String, String> labels) throws InterruptedException {
-        nodes.changeSpec(name, spec -> spec.withLabels(AppliedNode.merge(spec.labels(), labels)));
+    void setLabels(List<String> names, Map<String, String> labels) throws InterruptedException {
+        nodes.changeSpecs(names, spec -> spec.withLabels(AppliedNode.merge(spec.labels(), labels)));
     }
 }

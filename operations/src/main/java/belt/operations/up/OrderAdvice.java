@@ -40,6 +40,18 @@ record OrderAdvice(ClusterFile.Machines group, String again) {
         }
     }
 
+    /// Skips the workers that were not created.
+    void skip(List<Outcome<Machine>> outcomes, SkippedWorkers skipped) {
+        var names = new LinkedHashMap<BeltException, List<String>>();
+        for (Outcome<Machine> outcome : outcomes) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
+                names.computeIfAbsent(problem, _ -> new ArrayList<>()).add(name);
+            }
+        }
+        names.forEach(this::explain);
+        skipped.accept(outcomes, "were not created");
+    }
+
     BeltException explain(BeltException failure, List<String> names) {
         return explain(failure, List.of(failure), names);
     }

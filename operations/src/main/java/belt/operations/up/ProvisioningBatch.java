@@ -69,7 +69,10 @@ public final class ProvisioningBatch {
         List<String> names = List.copyOf(pending);
         pending.clear();
         skipped.accept(
-                SshCheck.run(inventory.require(names).stream().filter(this::shouldBeUp).toList()),
+                SshCheck.run(
+                        inventory.require(names).stream()
+                                .filter(each -> each.addresses().isEmpty() || shouldBeUp(each))
+                                .toList()),
                 "are not responding");
         List<Machine> machines = inventory.require(skipped.without(names));
         if (machines.isEmpty()) {
@@ -93,6 +96,7 @@ public final class ProvisioningBatch {
     private boolean shouldBeUp(Machine machine) {
         return skipped.maySkip(machine.name())
                 && skipped.wasRunning(machine.name())
-                && machine.createdAt().plus(MAX_BOOT).isBefore(clock.instant());
+                && (machine.createdAt().plus(MAX_BOOT).isBefore(clock.instant())
+                        || skipped.wasLeftBehind(machine));
     }
 }

@@ -18,8 +18,11 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +38,13 @@ import java.util.stream.Stream;
 public final class SkippedWorkers {
     private static final int MAX_DETAILS = 3;
 
+    private static final Duration SAME_ORDER = Duration.ofMinutes(1);
+
     private final int total;
+
+    /// When the newest machine that is a worker was created, by provider.
+    private final Map<String, Instant> newestWorker = new HashMap<>();
+
     private final Map<String, Machine> existing;
     private final Set<String> optional = new HashSet<>();
     private final Set<String> joining = new HashSet<>();
@@ -52,8 +61,14 @@ public final class SkippedWorkers {
         plan.currentState()
                 .nodes()
                 .forEach((name, node) -> {
+                    Machine machine = existing.get(name);
                     if (node.manager()) {
                         optional.remove(name);
+                    } else if (machine != null) {
+                        newestWorker.merge(
+                                machine.provider(),
+                                machine.createdAt(),
+                                (a, b) -> a.isAfter(b) ? a : b);
                     }
                 });
         boolean evicts = !plan.risks().relocation().reassignments().isEmpty();
@@ -121,6 +136,14 @@ public final class SkippedWorkers {
     boolean wasRunning(String name) {
         Machine machine = existing.get(name);
         return machine != null && machine.state() == MachineState.ACTIVE;
+    }
+
+    /// Whether a machine of about the same age is already a worker, so that this one has had enough time to boot.
+    boolean wasLeftBehind(Machine machine) {
+        return !Nodes.isExternal(machine)
+                && newestWorker
+                        .getOrDefault(machine.provider(), Instant.MIN)
+                        .isAfter(machine.createdAt().minus(SAME_ORDER));
     }
 
     /// Skips the workers that failed.

@@ -58,6 +58,7 @@ public record StateReader(
         Optional<ClusterClient> manager = survey.manager();
         if (save && manager.isPresent()) {
             recordMissingIds(survey.nodes(), answering);
+            endJoinedOrders(survey.nodes());
         }
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
@@ -87,6 +88,19 @@ public record StateReader(
                         && !MachineListing.isInstant(each.provider())
                         && !Files.exists(cluster.serverCertificate(each.name())));
         return machines;
+    }
+
+    /// Workers with tickets also join after an interruption, and then leave no step that would end their order.
+    private void endJoinedOrders(MachineNodes nodes) {
+        for (Creation creation : Creation.unfinished(ClusterLedger.of(cluster, clock), clock)) {
+            if (creation.leavesStragglers()
+                    && creation.unanswered().isEmpty()
+                    && creation.names().stream()
+                            .allMatch(name -> nodes.findOfMachine(name).isPresent())) {
+                creation.end("done");
+                cluster.noteMadeByUp(clock);
+            }
+        }
     }
 
     /// Older versions recorded no node ids. An id that was found by name is recorded once the machine confirms it.

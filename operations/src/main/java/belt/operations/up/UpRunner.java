@@ -9,7 +9,9 @@ import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.membership.tracking.OperationRecorder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,7 +45,13 @@ public record UpRunner(
         List<UpStep> steps = plan.steps().stream().filter(step -> !needsStacks(step)).toList();
         if (!steps.isEmpty()) {
             try (Progress shown = display.get()) {
-                recorder.run(shown, progress -> execute(steps, targets.apply(progress)));
+                recorder.run(
+                        shown,
+                        progress -> {
+                            UpTarget target = targets.apply(progress);
+                            target.tickets().takeFrom(steps, plan.currentState());
+                            execute(steps, target);
+                        });
             }
         }
         repairs.start();
@@ -79,7 +87,15 @@ public record UpRunner(
 
     private void execute(List<UpStep> steps, UpTarget target) throws InterruptedException {
         var restored = new ArrayList<String>();
+        var labels = new LinkedHashMap<Map<String, String>, List<String>>();
         for (UpStep planned : steps) {
+            if (planned instanceof UpStep.SetLabels(var name, var wanted, _)) {
+                skipped.narrow(planned)
+                        .ifPresent(_ ->
+                                labels.computeIfAbsent(wanted, _ -> new ArrayList<>()).add(name));
+                continue;
+            }
+            setLabels(labels, target);
             UpStep step =
                     planned instanceof UpStep.Repair repair ? repairs.takeWorkers(repair) : planned;
             if (!(step instanceof UpStep.Provisioning)) {
@@ -107,14 +123,26 @@ public record UpRunner(
             }
             Optional<UpStep> possible = skipped.narrow(step);
             if (possible.isPresent()) {
-                possible.get().execute(target);
+                target.tickets().execute(possible.get(), target);
             }
         }
+        setLabels(labels, target);
         target.provisioning().flush();
         // Last, because a leader may need managers from several steps.
         restored.removeAll(skipped.names());
         if (!restored.isEmpty()) {
             target.members().readmit(restored);
         }
+    }
+
+    /// The plan has a step for each node. Consecutive steps with equal labels are applied together.
+    private void setLabels(Map<Map<String, String>, List<String>> pending, UpTarget target)
+            throws InterruptedException {
+        for (var each : pending.entrySet()) {
+            target.provisioning().flush();
+            stop.check();
+            target.members().setLabels(each.getValue(), each.getKey());
+        }
+        pending.clear();
     }
 }

@@ -296,7 +296,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            target.members().setLabels(name, labels);
+            target.members().setLabels(List.of(name), labels);
         }
     }
 

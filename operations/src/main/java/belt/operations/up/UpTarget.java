@@ -6,6 +6,7 @@ import belt.operations.applications.deploy.Deployment;
 /// The parts of a cluster that {@link UpStep}s change.
 public record UpTarget(
         MachineChanges machines,
+        TicketedWorkers tickets,
         ProvisioningBatch provisioning,
         ServerCheck servers,
         Shrinking shrinking,

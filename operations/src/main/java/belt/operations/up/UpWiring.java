@@ -134,6 +134,14 @@ public final class UpWiring {
                         progress,
                         quote,
                         again),
+                new TicketedWorkers(
+                        context.cluster(),
+                        file,
+                        workspace.providers(),
+                        () -> ticketOrders(quote, skipped, again, progress),
+                        machines.creations(progress),
+                        skipped,
+                        compose.runsHello()),
                 new ProvisioningBatch(
                         inventory,
                         machines.provisioning(progress)
@@ -156,7 +164,7 @@ public final class UpWiring {
                         context.cluster(),
                         apis,
                         membership.clusterInit(),
-                        membership.joiner(),
+                        membership.joiner().withAvailability(AvailabilityPlanner.declared(file)),
                         skipped,
                         membership.expiredNodes(progress),
                         nodes,
@@ -172,6 +180,24 @@ public final class UpWiring {
                         nodes,
                         progress),
                 alerts());
+    }
+
+    private TicketOrders ticketOrders(
+            Quote quote, SkippedWorkers skipped, String again, Progress progress) {
+        return new TicketOrders(
+                context.cluster(),
+                workspace.providers(),
+                workspace.listing(),
+                access.apis(),
+                machines.creator(
+                        new OrderProgress(progress), membership.finishes(progress)::firstBoot),
+                machines.creations(progress),
+                membership.joinUserData(progress),
+                membership.joinFinish(progress, JoinRole.WORKER),
+                skipped,
+                quote,
+                progress,
+                again);
     }
 
     /// For a cluster that has no folder yet.

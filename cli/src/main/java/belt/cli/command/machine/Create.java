@@ -364,17 +364,12 @@ final class Create implements Command {
                             .keySet());
             request = request.withSpread(managers);
         }
-        MachineSpec asked = request.spec();
-        if (asked.userData().isEmpty()) {
-            asked =
-                    asked.withUserData(
-                            clusterContext.providers().userData(type, machineOrder.options()));
-        }
+
         MachineSpec spec =
                 new MembershipWiring(clusterContext)
                         .joinUserData(progress)
                         .of(
-                                request.withSpec(asked),
+                                request,
                                 type,
                                 machineOrder.options(),
                                 call.find(join).orElseThrow(),

@@ -18,10 +18,12 @@ import belt.operations.up.PublishedPorts;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +47,7 @@ final class UpSummary {
         ClusterClient manager = apis.manager().client();
 
         PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
-        List<Machine> machines = machines(file, clusterContext);
+        List<Machine> machines = machines(file, clusterContext, skipped);
         if (call.out().structured()) {
             List<PublishedPorts.Answers> answers =
                     ports.ask(compose.published(), machines, skipped);
@@ -113,8 +115,19 @@ final class UpSummary {
     }
 
     /// The file's machines, the active one first.
-    private static List<Machine> machines(ClusterFile file, ClusterContext clusterContext) {
-        var machines = new ArrayList<>(clusterContext.cluster().inventory().require(file.names()));
+    private static List<Machine> machines(
+            ClusterFile file, ClusterContext clusterContext, Set<String> skipped) {
+        Inventory inventory = clusterContext.cluster().inventory();
+        var unbought = new HashSet<>(skipped);
+        if (!unbought.isEmpty()) {
+            inventory.machines().forEach(each -> unbought.remove(each.name()));
+        }
+        var machines =
+                new ArrayList<>(
+                        inventory.require(
+                                file.names().stream()
+                                        .filter(name -> !unbought.contains(name))
+                                        .toList()));
         String active = clusterContext.cluster().activeHost().orElse("");
         machines.sort(Comparator.comparing(machine -> !machine.name().equals(active)));
         return machines;

@@ -11,6 +11,7 @@ import belt.model.JoinTicket;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeSpec;
 import belt.model.NodeVolumes;
 import belt.model.Role;
 import belt.pki.CertificateRequest;
@@ -102,11 +103,13 @@ final class TicketServer {
             String key,
             String from) {
         var id = new NodeId(RandomId.next());
-        Node node =
+        Node requested =
                 ticket.role() == Role.MANAGER
                         ? JoiningNode.pending(id, request, cluster)
                         : JoiningNode.accepted(
                                 id, Role.WORKER, request, cluster, certificateSigner.tls(cluster));
+        NodeSpec spec = ticket.specs().getOrDefault(request.hostname(), requested.spec());
+        Node node = requested.withSpec(spec.withRole(Role.WORKER));
         JoinAnswer answer = answer(cluster, node, request);
         if (answer.message() instanceof Message.Refusal) {
             return done(answer);

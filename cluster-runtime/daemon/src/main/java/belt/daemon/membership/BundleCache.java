@@ -3,6 +3,7 @@ package belt.daemon.membership;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonConfig;
+import belt.model.NodeState;
 import belt.pki.JoinToken;
 import belt.store.Store;
 import belt.transport.Downloads;
@@ -11,14 +12,17 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The node bundles that this manager serves to machines with a ticket: files in the folder `bundles` of the state
 /// folder, each named by the SHA-256 of its bytes, at `/bundle/<sha256>`. After the first copies it names workers that
-/// have the bundle; with the query `direct` it sends the file itself, for machines that reach none of them.
+/// have the bundle; with the query `direct` it sends the file itself, for machines that reach none of them. With the query
+/// `for=ADDRESS,SITE` it counts the copies of that site separately, and names only workers there.
 final class BundleCache implements Downloads {
     static final String PREFIX = "/bundle/";
-    private static final String DIRECT = "?direct";
+    private static final Pattern SITE = Pattern.compile("for=([^,]{1,64}),(.{0,255})");
 
     private final Path folder;
     private final Store store;
@@ -54,18 +58,23 @@ final class BundleCache implements Downloads {
     @Override
     public Optional<Source> find(Request request) throws NotAllowed {
         requireTicket(request.bearer());
-        boolean direct = request.path().endsWith(DIRECT);
-        String path =
-                direct
-                        ? request.path().substring(0, request.path().length() - DIRECT.length())
-                        : request.path();
-        return file(folder, path)
-                .map(file -> direct ? new LocalFile(file) : source(file, path, request.host()));
+        String[] parts = request.path().split("\\?", 2);
+        String query = parts.length > 1 ? parts[1] : "";
+        return file(folder, parts[0])
+                .map(file ->
+                        query.equals("direct")
+                                ? new LocalFile(file)
+                                : source(file, parts[0], query, request.host()));
     }
 
-    private Source source(Path file, String path, String host) {
+    private Source source(Path file, String path, String query, String host) {
         String digest = path.substring(PREFIX.length());
-        return switch (peers.next(digest, host, members())) {
+        Matcher site = SITE.matcher(query);
+        BundlePeers.Sender sender =
+                site.matches()
+                        ? peers.nextInSite(digest, site.group(2), site.group(1), members())
+                        : peers.next(digest, host, members());
+        return switch (sender) {
             case BundlePeers.Self() -> new LocalFile(file);
             case BundlePeers.Nobody() -> new Later();
             case BundlePeers.Peer(var peer) ->
@@ -81,6 +90,7 @@ final class BundleCache implements Downloads {
     private Set<String> members() {
         return store.read(view ->
                 view.nodes().stream()
+                        .filter(node -> node.status().state() != NodeState.DOWN)
                         .map(node -> node.status().address())
                         .collect(Collectors.toSet()));
     }

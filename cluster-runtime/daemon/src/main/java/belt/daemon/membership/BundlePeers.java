@@ -16,6 +16,9 @@ final class BundlePeers {
     /// Copies that a manager sends itself.
     static final int OWN_COPIES = 8;
 
+    /// Copies for each site of a multi-site cluster, which may have dozens.
+    static final int SITE_COPIES = 3;
+
     /// A worker serves the bundle for an hour after it joined.
     private static final Duration KEPT = Duration.ofMinutes(50);
 
@@ -48,10 +51,19 @@ final class BundlePeers {
 
     /// @param host the machine's address
     /// @param members the addresses of the cluster's nodes
-    synchronized Sender next(String digest, String host, Set<String> members) {
-        Copies copies = byDigest.computeIfAbsent(digest, _ -> new Copies());
+    Sender next(String digest, String host, Set<String> members) {
+        return next(digest, OWN_COPIES, host, members);
+    }
+
+    /// Names only machines of the same site, because a new machine has no tunnel to the others yet.
+    Sender nextInSite(String digest, String site, String host, Set<String> members) {
+        return next(digest + "/" + site, SITE_COPIES, host, members);
+    }
+
+    private synchronized Sender next(String key, int ownCopies, String host, Set<String> members) {
+        Copies copies = byDigest.computeIfAbsent(key, _ -> new Copies());
         expire(copies);
-        if (copies.sent < OWN_COPIES) {
+        if (copies.sent < ownCopies) {
             copies.sent++;
             receive(copies, host);
             return new Self();

@@ -110,6 +110,8 @@ public final class NodeJson {
             o.object("Engine", e -> engine(e, description.engine()));
         }
         // these are not part of Docker's API
+        o.flagIfTrue(
+                "BeltTicketSpecs", description.features().contains(NodeDescription.TICKET_SPECS));
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
         o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));

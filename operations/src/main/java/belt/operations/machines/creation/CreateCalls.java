@@ -134,6 +134,7 @@ final class CreateCalls {
         creation.write(CreationLine.ALLOCATED, made);
         creation.request(CreationLine.ANSWERED, call, Map.of());
         context.ledger().put(made);
+        made.forEach(machine -> context.progress().ordered(machine.name()));
         return null;
     }
 

@@ -73,6 +73,12 @@ public final class Creation implements StageLog {
         return record.beginning();
     }
 
+    /// Whether `belt up` ordered these machines with join tickets. It waits for their nodes, so a few may still be starting when the run ends.
+    public boolean leavesStragglers() {
+        return "up".equals(beginning().get("command"))
+                && "join".equals(beginning().get(Finish.KEY));
+    }
+
     /// What was wanted at the beginning.
     public synchronized CreateRequest request() {
         return BatchLine.request(record.beginning(), ledger.userData(operation));
@@ -140,7 +146,7 @@ public final class Creation implements StageLog {
     }
 
     /// The machine, with the host key from its user data where its provider does not report one.
-    synchronized Machine withHostKey(Machine machine) {
+    public synchronized Machine withHostKey(Machine machine) {
         String key = record.hostKey(machine.batch());
         return key.isEmpty() || !machine.hostKeys().isEmpty()
                 ? machine

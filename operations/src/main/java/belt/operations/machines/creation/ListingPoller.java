@@ -5,6 +5,7 @@ import belt.provider.Batch;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,7 +112,9 @@ final class ListingPoller {
         creation.unanswered()
                 .forEach(call -> creation.request(CreationLine.ANSWERED, call, Map.of()));
         while (creation.items().stream().anyMatch(ListingPoller::isStarting)) {
-            awaitActive(ListingPoller::isStarting);
+            if (awaitActive(ListingPoller::isStarting)) {
+                return;
+            }
         }
     }
 
@@ -143,6 +146,7 @@ final class ListingPoller {
 
     private boolean awaitActive(Predicate<Item> awaited) throws InterruptedException {
         Instant deadline = context.now().plus(context.timeout());
+        var stragglers = new Stragglers(context.timeout(), Duration.ZERO);
         while (true) {
             context.stop().check();
             ListingMatch seen = ListingMatch.take(context, creation);
@@ -160,7 +164,15 @@ final class ListingPoller {
                     context.settledSince(creation.doubtful())
                             && seen.surplus().isEmpty()
                             && creation.removing().isEmpty();
-            if (waiting.isEmpty() && quiet) {
+            boolean over =
+                    waiting.isEmpty()
+                            || (creation.leavesStragglers()
+                                    && stragglers.areOverdue(
+                                            waiting.size(),
+                                            creation.items().size(),
+                                            Instant.MIN,
+                                            context.now()));
+            if (over && quiet) {
                 return true;
             }
             if (!context.now().isBefore(deadline)) {

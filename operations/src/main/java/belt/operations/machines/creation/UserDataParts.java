@@ -16,7 +16,7 @@ public final class UserDataParts {
     private UserDataParts() {}
 
     /// Whether cloud-init would read this. Some images have something else in its place, with documents of its own.
-    static boolean isReadByCloudInit(String document) {
+    public static boolean isReadByCloudInit(String document) {
         return beginsWith(document, BEGINNINGS) || beginsWith(document, MIME);
     }
 

@@ -87,7 +87,7 @@ public final class MachineCreator {
     /// @param provider the provider's name
     public List<Outcome<Machine>> create(String provider, MachineRequest spec)
             throws InterruptedException {
-        return create(provider, spec, _ -> true, _ -> {});
+        return create(order(provider, spec), _ -> true, _ -> {});
     }
 
     /// The same, but buys only what the operator was shown.
@@ -95,34 +95,41 @@ public final class MachineCreator {
     /// @throws belt.core.BeltException.Conflict if the provider's offer has changed since
     public List<Outcome<Machine>> create(String provider, MachineRequest spec, Quote shown)
             throws InterruptedException {
-        return create(provider, spec, shown::allowsResuming, shown::requireCovers);
+        return create(order(provider, spec), shown);
+    }
+
+    /// The same for any order. If its machines join by themselves, the creation stays open until the caller ends it.
+    public List<Outcome<Machine>> create(MachineOrder order, Quote shown)
+            throws InterruptedException {
+        return create(order, shown::allowsResuming, shown::requireCovers);
+    }
+
+    /// An order for machines on which nothing is installed.
+    public MachineOrder order(String provider, MachineRequest spec) {
+        return new MachineOrder(
+                provider,
+                request(provider, spec),
+                spec.options(),
+                "up",
+                new BareFinish().details());
     }
 
     private List<Outcome<Machine>> create(
-            String provider,
-            MachineRequest spec,
-            Predicate<Creation> resumable,
-            Consumer<CreatePlan> check)
+            MachineOrder wanted, Predicate<Creation> resumable, Consumer<CreatePlan> check)
             throws InterruptedException {
-        var machineOrder =
-                operatorAddress.guarded(
-                        providers.type(provider),
-                        new MachineOrder(
-                                provider,
-                                request(provider, spec),
-                                spec.options(),
-                                "up",
-                                new BareFinish().details()),
-                        true);
+        String provider = wanted.provider();
+        var machineOrder = operatorAddress.guarded(providers.type(provider), wanted, true);
         if (providers.type(provider).can(Capability.TAGS)) {
-            providers.keepReach(provider, spec.options()); // others keep records of their own
+            providers.keepReach(provider, wanted.options()); // others keep records of their own
         }
         List<Creation> earlier = creations.finishFor(machineOrder, resumable);
         try (MachineProvider open = providers.open(provider, machineOrder.options(), progress)) {
             CreatePlan plan = creations.plan(machineOrder, open);
             check.accept(plan);
             CreationOperations.Made made = creations.make(machineOrder, open, plan, earlier);
-            made.endIfAllAre(Stage.ADDRESSED);
+            if (made.creation().filter(Creation::leavesStragglers).isEmpty()) {
+                made.endIfAllAre(Stage.ADDRESSED);
+            }
             inventory.remember(made.outcomes());
             cluster.noteMadeByUp(clock);
             return made.outcomes();

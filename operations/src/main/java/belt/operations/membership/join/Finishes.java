@@ -35,7 +35,7 @@ public final class Finishes {
     /// The first-boot user data for a creation's machines.
     public FirstBoot firstBoot(Creation creation) {
         return findJoin(creation.beginning())
-                .map(JoinFinish::firstBoot)
+                .map(finish -> finish.firstBoot(InitialSpecs.decode(creation.beginning())))
                 .orElse(FirstBoot.asWritten());
     }
 

@@ -6,6 +6,7 @@ import belt.client.WaitingNode;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.StopRequest;
+import belt.model.NodeSpec;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Machines join by themselves at their first boot; this finish only gives their calls tickets, and waits until they
 /// have joined. Nothing logs in to them.
@@ -52,7 +52,7 @@ public final class JoinFinish implements Finish {
     private final Duration timeout;
     private final Progress progress;
     private final JoinRole role;
-    private @Nullable TicketBook tickets;
+
     private List<NodeSummary> lastSeen = List.of();
 
     public JoinFinish(
@@ -91,6 +91,13 @@ public final class JoinFinish implements Finish {
         return Map.of(KEY, WORD, ROLE, role.word());
     }
 
+    /// @param specs the labels and availability with which workers join, by machine name
+    public Map<String, String> details(Map<String, NodeSpec> specs) {
+        var details = new HashMap<>(details());
+        details.putAll(InitialSpecs.encode(specs));
+        return details;
+    }
+
     @Override
     public Stage goal() {
         return goal(role);
@@ -104,22 +111,15 @@ public final class JoinFinish implements Finish {
     /// expire.
     public void revoke(Collection<String> tokens) {
         try {
-            tickets().revoke(tokens);
+            TicketBook.of(keys, this::manager, role, Map.of()).revoke(tokens);
         } catch (BeltException e) {
             progress.note("the join tickets stay valid until they expire: " + e.getMessage());
         }
     }
 
     /// Tickets for the creation's calls.
-    public FirstBoot firstBoot() {
-        return tickets();
-    }
-
-    private synchronized TicketBook tickets() {
-        if (tickets == null) {
-            tickets = TicketBook.of(keys, () -> manager(), role);
-        }
-        return tickets;
+    FirstBoot firstBoot(Map<String, NodeSpec> specs) {
+        return TicketBook.of(keys, this::manager, role, specs);
     }
 
     private ClusterClient manager() {
@@ -135,6 +135,14 @@ public final class JoinFinish implements Finish {
     @Override
     public List<Outcome<Machine>> run(Collection<Machine> machines, StageLog log)
             throws InterruptedException {
+        return run(machines, log, _ -> false);
+    }
+
+    /// @param optional whether a machine may be left behind before the timeout, once it is overdue compared with the others
+    public List<Outcome<Machine>> run(
+            Collection<Machine> machines, StageLog log, Predicate<String> optional)
+            throws InterruptedException {
+        var early = new JoinDeadline(machines, timeout);
         var left = new LinkedHashMap<String, Machine>();
         machines.forEach(machine -> left.put(machine.name(), machine));
         left.keySet().forEach(name -> progress.state(name, "booting and joining"));
@@ -142,11 +150,18 @@ public final class JoinFinish implements Finish {
         Instant deadline = clock.instant().plus(timeout);
         while (true) {
             stop.check();
-            look(left, log, outcomes);
+            boolean overdue =
+                    look(left, log, outcomes, early)
+                            && early.passed(clock.instant())
+                            && left.keySet().stream().allMatch(optional);
             if (left.isEmpty()) {
                 break;
             }
-            if (!clock.instant().isBefore(deadline)) {
+            if (overdue || !clock.instant().isBefore(deadline)) {
+                String when =
+                        overdue
+                                ? "although similar machines have"
+                                : "within " + timeout.toSeconds() + " s";
                 ClusterSites sites = ClusterSites.of(cluster);
                 List<ManagerPlace> managers = ManagerPlace.of(cluster, lastSeen);
                 left.values()
@@ -154,6 +169,7 @@ public final class JoinFinish implements Finish {
                                 outcomes.add(
                                         late(
                                                 machine,
+                                                when,
                                                 new SilentManagers(
                                                         sites.network(machine).site(), managers),
                                                 log)));
@@ -168,7 +184,13 @@ public final class JoinFinish implements Finish {
     }
 
     /// One poll of the cluster serves all machines. A manager that does not answer now may answer the next one.
-    private void look(Map<String, Machine> left, StageLog log, List<Outcome<Machine>> outcomes)
+    ///
+    /// @return whether a manager responded
+    private boolean look(
+            Map<String, Machine> left,
+            StageLog log,
+            List<Outcome<Machine>> outcomes,
+            JoinDeadline early)
             throws InterruptedException {
         Map<String, NodeSummary> nodes;
         Map<String, WaitingNode> waiting;
@@ -185,7 +207,7 @@ public final class JoinFinish implements Finish {
                                                     WaitingNode::name, each -> each, (a, _) -> a));
         } catch (BeltException.Unreachable e) {
             progress.note(String.valueOf(e.getMessage()));
-            return;
+            return false;
         }
         Predicate<String> isIn =
                 name -> {
@@ -204,6 +226,7 @@ public final class JoinFinish implements Finish {
             NodeSummary node = nodes.get(machine.name());
             if (node != null && (node.ready() || node.waits())) {
                 ids.put(machine, node.id());
+                early.joined(machine, node.createdAt());
             }
         }
         apis.recordNodes(ids);
@@ -216,16 +239,14 @@ public final class JoinFinish implements Finish {
             outcomes.add(new Outcome.Done<>(name, machine));
             left.remove(name);
         }
+        return true;
     }
 
-    private Outcome<Machine> late(Machine machine, SilentManagers managers, StageLog log) {
+    private Outcome<Machine> late(
+            Machine machine, String when, SilentManagers managers, StageLog log) {
         var problem =
                 new BeltException.StillRunning(
-                                JoinProblem.NOT_JOINED,
-                                machine.name()
-                                        + " has not joined within "
-                                        + timeout.toSeconds()
-                                        + " s")
+                                JoinProblem.NOT_JOINED, machine.name() + " has not joined " + when)
                         .withRemedy(
                                 "belt ssh " + machine.name() + " -- cat /var/log/belt/join.log");
         if (!managers.words().isEmpty()) {

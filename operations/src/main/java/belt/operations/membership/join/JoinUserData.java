@@ -5,12 +5,14 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.model.NodeDescription;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.UserDataParts;
+import belt.operations.machines.machine.MachineOrder;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.machines.node.WireGuardSetup;
@@ -51,6 +53,8 @@ public final class JoinUserData {
     private final WireGuardSetup wireGuard;
     private final NodeBundles nodeBundles;
     private final Progress progress;
+    private boolean staged;
+    private boolean tunnels;
 
     /// @param progress shows what takes time
     public JoinUserData(
@@ -85,7 +89,10 @@ public final class JoinUserData {
             JoinRole role,
             EngineOptions engineOptions)
             throws InterruptedException {
-        MachineSpec spec = request.spec();
+        MachineSpec spec =
+                request.spec().userData().isEmpty()
+                        ? request.spec().withUserData(providers.userData(type, options))
+                        : request.spec();
         if (!type.can(Capability.USER_DATA)) {
             throw Capability.USER_DATA
                     .missing(type)
@@ -101,26 +108,21 @@ public final class JoinUserData {
             sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
             provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
         }
-        survey.require();
-        if (survey.becomesSeveral()) {
-            progress.note("installing WireGuard on the cluster's nodes");
-            wireGuard.run();
-        }
+        prepareSites(survey);
         List<ManagerPlace> managers = ManagerPlace.of(cluster, nodes);
         List<JoinScript.Manager> inOneSite =
                 manager.system().node().managers().stream().map(JoinScript.Manager::near).toList();
-        if (apis.findOwnNode().isEmpty()) { // else belt up has done it
+        if (!staged && apis.findOwnNode().isEmpty()) { // else belt up has done it
             shelve(nodes, bundles);
+            staged = true;
         }
         boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
         var script =
                 new JoinScript(
                         cluster.name(),
-                        places(
-                                request,
-                                sites,
-                                site -> survey.several() ? from(site, managers) : inOneSite),
-                        survey.several(),
+                        places(request, sites, site -> tunnels ? from(site, managers) : inOneSite),
+                        tunnels,
+                        supportsSpecs(nodes),
                         manager.cluster().rootPem(),
                         bundles,
                         engine,
@@ -130,6 +132,35 @@ public final class JoinUserData {
                         engineOptions);
         String ours = script.text(new NodeFileRenderer());
         return spec.withUserData(together(ours, spec.userData()));
+    }
+
+    /// Whether all managers among these nodes apply the node specs of join tickets.
+    public static boolean supportsSpecs(List<NodeSummary> nodes) {
+        return nodes.stream()
+                .filter(NodeSummary::manager)
+                .allMatch(node ->
+                        node.description().features().contains(NodeDescription.TICKET_SPECS));
+    }
+
+    /// Announces several orders of workers, so that the first ones install WireGuard if a later one adds a site.
+    public void expect(List<MachineOrder> orders) throws InterruptedException {
+        SiteSurvey survey = surveys.get().withMembers(apis.manager().client().nodes().list());
+        for (MachineOrder order : orders) {
+            try (MachineProvider provider =
+                    providers.open(order.provider(), order.options(), progress)) {
+                survey.addPlanned(provider, order.request(), false);
+            }
+        }
+        prepareSites(survey);
+    }
+
+    private void prepareSites(SiteSurvey survey) throws InterruptedException {
+        survey.require();
+        if (!tunnels && survey.becomesSeveral()) {
+            progress.note("installing WireGuard on the cluster's nodes");
+            wireGuard.run();
+        }
+        tunnels |= survey.several();
     }
 
     private static List<JoinScript.Manager> from(String site, List<ManagerPlace> managers) {

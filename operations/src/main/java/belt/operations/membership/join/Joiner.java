@@ -9,6 +9,7 @@ import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.model.Availability;
 import belt.model.Role;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -20,6 +21,7 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,6 +37,7 @@ public final class Joiner {
     private final ClusterSsh ssh;
     private final Polling polling;
     private final int parallel;
+    private Map<String, Availability> availability = Map.of();
 
     public Joiner(
             ClusterState cluster,
@@ -51,6 +54,13 @@ public final class Joiner {
         this.ssh = ssh;
         this.polling = polling;
         this.parallel = parallel;
+    }
+
+    /// A copy whose machines join with this availability, by name. Other machines join as active nodes.
+    public Joiner withAvailability(Map<String, Availability> initial) {
+        var copy = new Joiner(cluster, apis, network, clusterPool, ssh, polling, parallel);
+        copy.availability = Map.copyOf(initial);
+        return copy;
     }
 
     /// Joins machines to the cluster of a manager. A machine that is in it already is no failure.
@@ -183,7 +193,12 @@ public final class Joiner {
         boolean settled;
         try {
             settled =
-                    api.membership().join(invitation.managersFor(machine), invitation.token(), "");
+                    api.membership()
+                            .join(
+                                    invitation.managersFor(machine),
+                                    invitation.token(),
+                                    "",
+                                    availability.getOrDefault(machine.name(), Availability.ACTIVE));
         } catch (BeltException e) {
             throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
                     .find(ssh, machine)

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
+import belt.model.NodeSpec;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.pki.JoinToken;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -30,8 +32,15 @@ public final class TicketBook implements FirstBoot {
     private final JoinRole role;
     private final String digest;
     private final Secret key;
+    private final Map<String, NodeSpec> specs;
 
-    private TicketBook(Supplier<ClusterClient> manager, JoinRole role, String digest, Secret key) {
+    private TicketBook(
+            Supplier<ClusterClient> manager,
+            JoinRole role,
+            String digest,
+            Secret key,
+            Map<String, NodeSpec> specs) {
+        this.specs = specs;
         this.manager = manager;
         this.role = role;
         this.digest = digest;
@@ -40,7 +49,11 @@ public final class TicketBook implements FirstBoot {
 
     /// @param manager a manager's API, found anew each time
     /// @throws BeltException.MissingCredentials if the key of the operator CA is not at hand
-    static TicketBook of(ClusterKeys keys, Supplier<ClusterClient> manager, JoinRole role) {
+    static TicketBook of(
+            ClusterKeys keys,
+            Supplier<ClusterClient> manager,
+            JoinRole role,
+            Map<String, NodeSpec> specs) {
         Secret key =
                 keys.findCaKey()
                         .orElseThrow(() ->
@@ -48,7 +61,7 @@ public final class TicketBook implements FirstBoot {
                                         CoreProblem.STATE_DAMAGED,
                                         "cannot create join tickets without the key of the cluster's operator CA"));
         String digest = JoinToken.digestOf(manager.get().cluster().rootPem());
-        return new TicketBook(manager, role, digest, key);
+        return new TicketBook(manager, role, digest, key, specs);
     }
 
     @Override
@@ -56,7 +69,13 @@ public final class TicketBook implements FirstBoot {
         JoinToken ticket = ticket(invocation.token());
         manager.get()
                 .membership()
-                .putTicket(ticket.id(), role.word(), invocation.id(), invocation.names(), VALID);
+                .putTicket(
+                        ticket.id(),
+                        role.word(),
+                        invocation.id(),
+                        invocation.names(),
+                        VALID,
+                        specs);
         String text =
                 JoinScript.filled(
                         invocation.spec().userData(),

@@ -5,7 +5,6 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.core.NameRanges;
-import belt.model.Availability;
 import belt.model.Role;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -18,6 +17,7 @@ import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -84,17 +84,11 @@ public record ExpiredNodes(
         apis.of(machine).membership().leave(true);
         try {
             OutcomeSummary.require(
-                    joiner.join(apis.manager().machine(), List.of(machine), asManager, progress),
+                    joiner.withAvailability(Map.of(machine.name(), node.availability()))
+                            .join(apis.manager().machine(), List.of(machine), asManager, progress),
                     "did not join");
         } catch (BeltException e) {
             throw e.withRemedy("belt join " + (asManager ? "--manager " : "") + machine.name());
-        }
-        if (node.availability() != Availability.ACTIVE) {
-            manager.client()
-                    .nodes()
-                    .change(
-                            apis.of(machine).system().node().id(),
-                            spec -> spec.withAvailability(node.availability()));
         }
     }
 }

@@ -89,14 +89,19 @@ public final class NodeChanges {
         changeAll(List.of(found.get()), change);
     }
 
-    /// Changes many nodes without listing the cluster for each of them.
+    /// Changes many nodes with one listing, and no request for those that already match.
     public void changeSpecs(List<String> hostnames, UnaryOperator<NodeSpec> change)
             throws InterruptedException {
         if (hostnames.isEmpty()) {
             return;
         }
         var known = apis.machineNodes(list());
-        changeAll(hostnames.stream().flatMap(name -> known.find(name).stream()).toList(), change);
+        changeAll(
+                hostnames.stream()
+                        .flatMap(name -> known.find(name).stream())
+                        .filter(node -> !change.apply(node.spec()).equals(node.spec()))
+                        .toList(),
+                change);
         for (String hostname : hostnames) {
             if (known.find(hostname).isEmpty()) {
                 changeSpec(hostname, change);

@@ -1,6 +1,7 @@
 package belt.operations.up.autoscale;
 
 import belt.core.BeltException;
+import belt.model.NodeSpec;
 import belt.operations.Progress;
 import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.machine.MachineOrder;
@@ -8,6 +9,7 @@ import belt.operations.machines.machine.OperatorAddress;
 import belt.operations.membership.join.JoinFinish;
 import belt.operations.membership.join.JoinRole;
 import belt.operations.membership.join.JoinUserData;
+import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.workspace.cluster.ClusterProviders;
@@ -72,7 +74,8 @@ public record GroupOrders(
         ProviderType type = providers.type(group.machines().provider());
         Map<String, String> options = group.machines().options();
         CreateRequest request = request(group, withinQuota(names, provider));
-        request = request.withSpec(request.spec().withUserData(providers.userData(type, options)));
+        var specs = new HashMap<String, NodeSpec>();
+        request.names().forEach(name -> specs.put(name, AppliedNode.initialSpec(group.machines())));
         request =
                 request.withSpec(
                         userData.get()
@@ -84,7 +87,7 @@ public record GroupOrders(
                                         EngineOptions.parse(group.machines().engineOptions())));
         return address.guarded(
                 type,
-                new MachineOrder(type.name(), request, options, COMMAND, join.details()),
+                new MachineOrder(type.name(), request, options, COMMAND, join.details(specs)),
                 true);
     }
 

@@ -4,6 +4,8 @@ import belt.client.JsonObject;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.model.NodeSettings;
+import belt.model.NodeSpec;
+import belt.model.Role;
 import belt.model.group.GroupLabels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,17 @@ public record AppliedNode(
         } catch (IOException _) {
             return new AppliedNode(false, Set.of()); // overwritten: nothing is known to be a file's
         }
+    }
+
+    /// The spec with which a new worker of a group joins.
+    public static NodeSpec initialSpec(ClusterFile.Machines group) {
+        var applied = new AppliedNode(false, group.labels().keySet(), group.availability());
+        return new NodeSpec(
+                        "",
+                        applied.writtenTo(group.labels()),
+                        Role.WORKER,
+                        group.availability().orElse(Availability.ACTIVE))
+                .withEngineOptions(group.engine() ? group.engineOptions() : "");
     }
 
     public AppliedNode withRole(boolean asManager) {

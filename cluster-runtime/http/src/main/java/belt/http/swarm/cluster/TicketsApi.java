@@ -11,14 +11,17 @@ import belt.model.JoinTicket;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
+import belt.spec.json.NodeSpecJson;
 import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,6 +68,10 @@ public final class TicketsApi {
                             + " s, not "
                             + seconds);
         }
+        var specs = new HashMap<String, NodeSpec>();
+        for (Fields each : body.objects("Nodes")) {
+            specs.put(each.text("Name"), NodeSpecJson.read(each.object("Spec")));
+        }
         leading.control()
                 .putTicket(
                         new JoinTicket(
@@ -73,7 +80,8 @@ public final class TicketsApi {
                                 body.text("Batch"),
                                 names,
                                 clock.instant().plusSeconds(seconds),
-                                List.of()));
+                                List.of(),
+                                specs));
         exchange.empty(200);
     }
 

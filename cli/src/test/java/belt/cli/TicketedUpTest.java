@@ -1,0 +1,74 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.command.Exit;
+import belt.model.Availability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `up` creates cloud workers with join tickets. Their machines have no SSH server.
+@Tag("slow")
+class TicketedUpTest {
+    @AutoClose private HostedCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = HostedCluster.startAlone();
+    }
+
+    private void write(String workers) throws IOException {
+        Files.writeString(
+                cluster.folder().resolve("belt.yaml"),
+                "cluster: demo\nprovider: booting\nmachines: [{name: node1, role: manager, provider: hosted}, "
+                        + workers
+                        + "]\nservices: {web: {image: registry.invalid/app}}\n");
+    }
+
+    @Test
+    void workersJoinWithTheirSpecsAndOneThatNeverBootsIsSkipped() throws IOException {
+        write("{name: w1, labels: {tier: web}}, {name: w2, availability: drain}, {name: dead1}");
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+
+        assertThat(cluster.belt(Exit.PARTLY_FAILED, "up --timeout 8s").err)
+                .contains("skipped 1 of 4 nodes", "dead1: has not joined");
+
+        assertThat(cluster.labels("w1")).containsEntry("tier", "web");
+        assertThat(cluster.node("w2").availability()).isEqualTo(Availability.DRAIN);
+        assertThat(requests)
+                .anyMatch(each -> each.contains("/tickets/"))
+                .noneMatch(each -> each.startsWith("POST /nodes/"));
+        assertThat(cluster.tasks()).hasSize(1);
+        assertThat(cluster.belt("up --plan").out)
+                .contains("dead1")
+                .doesNotContain("w1", "w2", "order");
+        assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err).contains("skipped 1 of 4 nodes");
+        assertThat(cluster.hosts().guests().boots()).hasSize(3);
+
+        cluster.api().nodes().change("w1", spec -> spec.drainedFor("spot interruption"));
+        write("{name: 'w[1:2]', availability: active}");
+        cluster.belt("up --accept-risk data-loss");
+        assertThat(cluster.node("w1").availability()).isEqualTo(Availability.DRAIN);
+        assertThat(cluster.node("w2").availability()).isEqualTo(Availability.ACTIVE);
+        assertThat(cluster.hosts().guests().names()).containsExactly("w1", "w2");
+    }
+
+    @Test
+    void aRefusedPurchaseStopsNeitherOtherWorkersNorTheDeployment() throws IOException {
+        write("{name: big1, options: {most: 0}}, {name: w1}");
+
+        assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err).contains("skipped 1 of 3 nodes");
+        assertThat(cluster.workers()).containsExactly("w1");
+        assertThat(cluster.tasks()).hasSize(1);
+
+        write("{name: big1}, {name: w1}");
+        cluster.belt("up");
+        assertThat(cluster.hosts().guests().boots()).containsExactly("w1", "big1");
+    }
+}

@@ -1,0 +1,208 @@
+package belt.operations.up;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.NameRanges;
+import belt.core.Outcome;
+import belt.model.NodeSpec;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.machines.creation.Creation;
+import belt.operations.machines.creation.CreationProblem;
+import belt.operations.machines.creation.StageLog;
+import belt.operations.machines.creation.UserDataParts;
+import belt.operations.machines.machine.CreationOperations;
+import belt.operations.machines.machine.MachineCreator;
+import belt.operations.machines.machine.MachineOrder;
+import belt.operations.machines.machine.Quote;
+import belt.operations.membership.join.JoinFinish;
+import belt.operations.membership.join.JoinRole;
+import belt.operations.membership.join.JoinUserData;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.MachineHostKeys;
+import belt.operations.workspace.cluster.MachineListing;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import belt.provider.MachineSpec;
+import belt.provider.MachineState;
+import belt.provider.ProviderType;
+import belt.provision.EngineOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Orders workers as `belt create --join` does, and waits for them. Those that are not bought or do not join are skipped.
+///
+/// @param again the command that applies the file
+record TicketOrders(
+        ClusterState cluster,
+        ClusterProviders providers,
+        MachineListing listing,
+        Apis apis,
+        MachineCreator creator,
+        CreationOperations creations,
+        JoinUserData userData,
+        JoinFinish join,
+        SkippedWorkers skipped,
+        Quote quote,
+        Progress progress,
+        String again) {
+    /// Room for the ticket and the SSH host key, which each request adds to the user data along with its names.
+    private static final int RESERVED_BYTES = 1000;
+
+    private static final int MAX_BATCH = 100;
+
+    /// The orders whose workers nobody has waited for to the end.
+    List<Creation> open() {
+        return creations.open().stream().filter(Creation::leavesStragglers).toList();
+    }
+
+    /// @return the steps whose machines cannot use tickets, and were not ordered
+    List<UpStep.MakeMachines> order(ClusterFile file, List<UpStep.MakeMachines> steps)
+            throws InterruptedException {
+        if (steps.isEmpty()
+                || !JoinUserData.supportsSpecs(
+                        apis.manager().client().nodes().list(Map.of("role", List.of("manager"))))) {
+            return steps;
+        }
+        if (steps.size() > 1) {
+            userData.expect(steps.stream().map(this::bare).toList());
+        }
+        progress.expect(steps.stream().mapToInt(step -> step.names().size()).sum());
+        var declined = new ArrayList<UpStep.MakeMachines>();
+        for (UpStep.MakeMachines step : steps) {
+            MachineOrder bare = bare(step);
+            ProviderType type = providers.type(bare.provider());
+            MachineSpec spec =
+                    userData.of(
+                            bare.request(),
+                            type,
+                            bare.options(),
+                            JoinRole.WORKER,
+                            EngineOptions.parse(step.group().engineOptions()));
+            int names =
+                    step.names().reversed().stream()
+                            .limit(MAX_BATCH)
+                            .mapToInt(name -> name.length() + 1)
+                            .sum();
+            String own = providers.userData(type, bare.options());
+            if (spec.userData().getBytes(StandardCharsets.UTF_8).length + names + RESERVED_BYTES
+                            > type.mostUserDataBytes()
+                    || !(own.isEmpty() || UserDataParts.isReadByCloudInit(own))) {
+                progress.note(
+                        "setting up "
+                                + NameRanges.of(step.names())
+                                + " over SSH: the join script does not fit in their user data");
+                declined.add(step);
+            } else {
+                buy(
+                        step,
+                        new MachineOrder(
+                                bare.provider(),
+                                bare.request().withSpec(spec),
+                                bare.options(),
+                                bare.command(),
+                                join.details(specs(file, step.names()))));
+            }
+        }
+        return declined;
+    }
+
+    private MachineOrder bare(UpStep.MakeMachines step) {
+        return creator.order(
+                step.group().provider(), MachineChanges.request(step.group(), step.names()));
+    }
+
+    private static Map<String, NodeSpec> specs(ClusterFile file, List<String> names) {
+        var specs = new HashMap<String, NodeSpec>();
+        for (ClusterFile.Machines group : file.machines()) {
+            NodeSpec spec = AppliedNode.initialSpec(group);
+            group.names().forEach(name -> specs.put(name, spec));
+        }
+        specs.keySet().retainAll(Set.copyOf(names));
+        return specs;
+    }
+
+    private void buy(UpStep.MakeMachines step, MachineOrder order) throws InterruptedException {
+        var advice = new OrderAdvice(step.group(), again);
+        List<Outcome<Machine>> outcomes;
+        try {
+            outcomes = creator.create(order, quote);
+        } catch (BeltException e) {
+            advice.explain(e, step.names());
+            if (e instanceof BeltException.Bug || e instanceof BeltException.Conflict) {
+                throw e;
+            }
+            skipped.accept(
+                    step.names().stream().map(name -> new Outcome.Failed<>(name, e)).toList(),
+                    "were not created");
+            return;
+        }
+        advice.skip(outcomes, skipped);
+    }
+
+    /// Waits for these workers, and ends their orders. A later run sets up over SSH the machines that have not joined by then.
+    void await(Set<String> names) throws InterruptedException {
+        List<Creation> open = open();
+        Set<String> awaited = Set.copyOf(skipped.without(List.copyOf(names)));
+        // Workers that joined during an interrupted run show how long the others should take.
+        Set<String> nodes =
+                apis.machineNodes(
+                                apis.manager().client().nodes().list().stream()
+                                        .filter(NodeSummary::ready)
+                                        .toList())
+                        .byName()
+                        .keySet();
+        List<Machine> machines =
+                cluster.inventory().machines().stream()
+                        .filter(each ->
+                                awaited.contains(each.name())
+                                        || (nodes.contains(each.name())
+                                                && open.stream()
+                                                        .anyMatch(order ->
+                                                                order.find(each.name())
+                                                                        .isPresent())))
+                        .toList();
+        progress.expect(machines.size());
+        var outcomes = new HashMap<String, Outcome<Machine>>();
+        join.run(machines, StageLog.none(), skipped::maySkip)
+                .forEach(each -> outcomes.put(each.node(), each));
+        if (machines.stream().anyMatch(each -> each.state() != MachineState.ACTIVE)) {
+            machines = listing.refreshed(true);
+        }
+        Set<String> active =
+                machines.stream()
+                        .filter(each -> each.state() == MachineState.ACTIVE)
+                        .map(Machine::name)
+                        .collect(Collectors.toSet());
+        List<Machine> fresh =
+                machines.stream().filter(each -> awaited.contains(each.name())).toList();
+        for (Creation creation : open) {
+            new MachineHostKeys(cluster).pin(fresh.stream().map(creation::withHostKey).toList());
+            if (creation.unanswered().isEmpty()) {
+                creation.end("done");
+            }
+        }
+        cluster.noteMadeByUp(providers.around().clock());
+        for (String name : awaited) {
+            if (!active.contains(name) && !(outcomes.get(name) instanceof Outcome.Done<Machine>)) {
+                outcomes.put(name, new Outcome.Failed<>(name, notStarted(name)));
+            }
+        }
+        skipped.accept(List.copyOf(outcomes.values()), "did not join");
+    }
+
+    static BeltException notStarted(String name) {
+        return new BeltException.StillRunning(
+                        CreationProblem.NOT_ACTIVE,
+                        name + ": the provider has not started the machine")
+                .withDetail(
+                        "to replace a machine, remove it with belt rm and run the command again");
+    }
+}
