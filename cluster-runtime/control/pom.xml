@@ -16,6 +16,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-api</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
     <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId></dependency>
+    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-overlay</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -37,7 +37,8 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.net..",
                                     "belt.api..",
                                     "belt.pki..",
-                                    "org.shredzone.acme4j..")),
+                                    "org.shredzone.acme4j..",
+                                    "org.xbill.DNS..")),
                     entry(
                             "belt.overlay..",
                             List.of(

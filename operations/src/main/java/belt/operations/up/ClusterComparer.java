@@ -19,6 +19,7 @@ public record ClusterComparer(
         FileRules firewalls,
         GroupsPart groups,
         AlertsPart alerts,
+        DnsPart dns,
         RiskForecast risks) {
     /// @param save whether the inventory may be updated: only under the lock
     public Comparison compare(boolean save) throws InterruptedException {
@@ -43,6 +44,7 @@ public record ClusterComparer(
         if (whole) {
             every.addAll(groups.steps(file, all));
             every.addAll(alerts.steps(file, all));
+            dns.addTo(every, file, all);
         }
         return new Comparison(
                 current,

@@ -23,6 +23,7 @@ import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
@@ -88,6 +89,7 @@ public final class ComposePart {
                         compose,
                         registryAuth);
         refuseSharedPorts(file, application.spec());
+        application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
                 file,
                 Optional.of(application),

@@ -40,6 +40,10 @@ public record UpRunner(
 
     private void apply(Comparison plan) throws InterruptedException {
         if (plan.stacksFirst()) {
+            // Wildcard routes need the settings. Repeating the step later is harmless.
+            execute(
+                    plan.steps().stream().filter(UpStep.ConfigureDns.class::isInstance).toList(),
+                    targets.apply(Progress.NONE));
             deployStacks(plan, List.of());
         }
         List<UpStep> steps = plan.steps().stream().filter(step -> !needsStacks(step)).toList();

@@ -1,10 +1,12 @@
 package belt.operations.up;
 
 import belt.client.ResourceClient;
+import belt.core.Durations;
 import belt.core.NameRanges;
 import belt.core.Secret;
 import belt.core.Words;
 import belt.model.Availability;
+import belt.model.dns.DnsSettings;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
@@ -224,6 +226,49 @@ public sealed interface UpStep extends Step<UpTarget> {
             ResourceClient resources = target.apis().manager().client().resources();
             resources.requireSupport(ProxySettings.KIND, "proxy settings");
             resources.put(ProxySettings.KIND, ProxySettings.NAME, settings);
+        }
+    }
+
+    record ConfigureDns(DnsSettings settings, Secret secret, boolean exists) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            Phrase detail =
+                    Phrase.of(
+                            "dns.settings",
+                            "zones [{0}], ttl {1}, nodes {2}, take_over [{3}]",
+                            settings.zones(),
+                            Durations.text(settings.ttl()),
+                            settings.nodes(),
+                            settings.takeOver());
+            PlannedChange change =
+                    exists
+                            ? PlannedChange.update("dns", "settings", detail)
+                            : PlannedChange.create("dns", "settings", detail);
+            return change.binding(secret, settings);
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.apis()
+                    .manager()
+                    .client()
+                    .resources()
+                    .put(DnsSettings.KIND, DnsSettings.NAME, settings, secret);
+        }
+    }
+
+    record RemoveDns() implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(
+                    "dns",
+                    "settings",
+                    Phrase.note("the records remain, but are no longer updated"));
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            target.apis().manager().client().resources().remove(DnsSettings.KIND, DnsSettings.NAME);
         }
     }
 

@@ -243,6 +243,7 @@ public final class UpWiring {
                 fileRules(file, compose),
                 groups(),
                 alerts(),
+                new DnsPart(access.apis(), context.environment()),
                 risks);
     }
 

@@ -90,6 +90,14 @@ final class Down implements Command {
                         }
                         plan.execute(new UpWiring(clusterContext).teardown(progress));
                     }
+                    file.dns()
+                            .ifPresent(dns ->
+                                    call.out()
+                                            .warn(
+                                                    "the cluster's DNS records remain in "
+                                                            + String.join(
+                                                                    ", ", dns.settings().zones())
+                                                            + ": delete them, or list their hosts under dns.take_over for the next cluster"));
                     List<String> packages =
                             PackageRecord.of(call.invocation().environment()).packages();
                     if (!packages.isEmpty()) {

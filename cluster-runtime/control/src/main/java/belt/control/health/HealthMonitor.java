@@ -7,6 +7,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
+import belt.model.dns.DnsStatus;
 import belt.model.health.ClusterProblem;
 import belt.model.health.NodeWarning;
 import belt.model.health.ProblemKind;
@@ -133,6 +134,7 @@ public final class HealthMonitor implements AutoCloseable {
         store.read(view -> {
             checkNodes(view, reachable, now, found::add);
             checkServices(view, now, found::add);
+            checkDns(view, found::add);
             return true;
         });
         notifier.errors()
@@ -170,6 +172,21 @@ public final class HealthMonitor implements AutoCloseable {
         }
         if (view.restore().filter(ClusterRestore::trial).isEmpty()) {
             view.find(GroupPolicy.KIND, GroupPolicy.NAME).ifPresent(rules::checkAutoscaler);
+        }
+    }
+
+    private static void checkDns(View view, Consumer<Condition> found) {
+        for (DnsStatus.Host host :
+                view.find(DnsStatus.KIND, DnsStatus.NAME).orElse(DnsStatus.EMPTY).hosts()) {
+            if (!host.problem().isEmpty()) {
+                found.accept(
+                        Condition.of(
+                                        ProblemKind.DNS_FAILING,
+                                        host.name(),
+                                        "",
+                                        host.describeProblem())
+                                .withCommand("belt help dns"));
+            }
         }
     }
 

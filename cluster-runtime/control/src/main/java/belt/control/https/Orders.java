@@ -182,6 +182,10 @@ final class Orders implements Duty {
         }
         polls.remove(order.name());
         try {
+            if (!store.read(DnsReadiness::of)
+                    .allows(entry.route(), order.value(), clock.instant())) {
+                return Optional.of(poll(order, clock.instant().plus(POLL_INTERVAL)));
+            }
             return Optional.of(
                     !order.value().url().isEmpty()
                             ? advance(entry, order, account.get())
@@ -203,7 +207,7 @@ final class Orders implements Duty {
             throws OrderFailed {
         String host = entry.route().host();
         Optional<String> problem =
-                checksName(order.value())
+                !entry.route().isWildcard() && checksName(order.value())
                         ? nameCheck.apply(host, account.value().thumbprint())
                         : Optional.empty();
         if (problem.isPresent()) {
@@ -235,9 +239,14 @@ final class Orders implements Duty {
                         .advance(
                                 order.value().url(),
                                 order.value().challenged(),
+                                order.value().dnsProof(),
                                 state.key(AcmeOrder.KIND, order));
         Instant now = clock.instant();
         return switch (progress) {
+            case AcmeClient.Progress.NeedsRecord(String proof) -> {
+                state.update(order, order.value().withDnsProof(proof));
+                yield poll(order, now.plus(POLL_INTERVAL));
+            }
             case AcmeClient.Progress.Challenged _ -> {
                 state.update(order, order.value().withChallengePosted());
                 yield poll(order, now.plus(POLL_INTERVAL));

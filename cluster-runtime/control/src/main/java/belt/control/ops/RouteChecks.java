@@ -14,6 +14,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.dns.DnsSettings;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.route.Routing;
@@ -56,6 +57,7 @@ public final class RouteChecks {
                         "route", "wildcard hosts and the key protocol", node);
             }
         }
+        requireDns(view, id, spec);
         requireRoomForProxy(spec, spec);
         for (Service other : view.services()) {
             if (!other.id().equals(id)) {
@@ -68,6 +70,22 @@ public final class RouteChecks {
                 .forEach(route -> requireCertificate(view, spec, route));
         if (!routing.acme().root().isEmpty()) {
             requireRoot(view, spec, routing.acme().root());
+        }
+    }
+
+    /// Only new routes are checked, so that a service can still be scaled after the DNS settings were removed.
+    private static void requireDns(View view, ServiceId id, ServiceSpec spec) {
+        List<Route> stored =
+                view.service(id).map(service -> service.spec().routes()).orElse(List.of());
+        for (Route route : spec.routes()) {
+            if (route.needsDnsChallenge() && !stored.contains(route)) {
+                Optional<String> obstacle =
+                        DnsSettings.findObstacle(
+                                view.find(DnsSettings.KIND, DnsSettings.NAME), route);
+                if (obstacle.isPresent()) {
+                    throw wrong(spec, obstacle.get());
+                }
+            }
         }
     }
 

@@ -10,6 +10,8 @@ import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.dns.DnsSettings;
+import belt.model.route.Route;
 import belt.model.route.Routing;
 import belt.store.Action;
 import belt.store.Change;
@@ -159,6 +161,13 @@ public final class Roles implements AutoCloseable {
         }
         if (!node.knowsStateResources() && SystemState.isMigrated(view)) {
             return tooOld(node, "state format");
+        }
+        if (!node.knowsDns()
+                && (!view.resources(DnsSettings.KIND).isEmpty()
+                        || view.services().stream()
+                                .flatMap(each -> each.spec().routes().stream())
+                                .anyMatch(Route::needsDnsChallenge))) {
+            return tooOld(node, "DNS settings");
         }
         if (!node.knowsProxyOptions()
                 && view.services().stream()

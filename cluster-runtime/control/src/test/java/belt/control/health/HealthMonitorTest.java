@@ -19,6 +19,7 @@ import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.VolumeSnapshot;
+import belt.model.dns.DnsStatus;
 import belt.model.health.NodeWarning;
 import belt.model.route.ProxyLabels;
 import belt.model.setting.BackupSettings;
@@ -342,6 +343,18 @@ class HealthMonitorTest {
                                         0,
                                         inDays(1))));
         world.expect(80, "started autoscaler-stuck pool");
+    }
+
+    @Test
+    void reportsDnsRecordsThatCannotBeUpdated() {
+        var host = new DnsStatus.Host("shop.test", true, "REFUSED", null);
+        world.put(
+                DnsStatus.KIND,
+                DnsStatus.NAME,
+                new DnsStatus("", List.of(), List.of(host), List.of(), Instant.EPOCH));
+        world.expect(80, "started dns-failing shop.test");
+        world.put(DnsStatus.KIND, DnsStatus.NAME, DnsStatus.EMPTY);
+        world.expect(60, "resolved dns-failing shop.test");
     }
 
     @Test

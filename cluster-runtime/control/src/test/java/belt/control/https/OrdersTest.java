@@ -6,11 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.control.FakeClock;
+import belt.control.dns.BindZone;
+import belt.control.dns.DnsKeeper;
+import belt.control.dns.TestZone;
 import belt.control.https.acme.AcmeClient;
+import belt.control.ops.ResourceOps;
+import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.Deadline;
 import belt.model.FileKind;
+import belt.model.ResourceChange;
 import belt.model.ServiceId;
 import belt.model.TypedResource;
+import belt.model.dns.DnsSettings;
 import belt.model.route.Acme;
 import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
@@ -55,6 +63,10 @@ class OrdersTest {
     @TempDir private Path folder;
     private int port;
     private boolean slowValidation;
+
+    /// If set, challenges are really validated, through this server.
+    private String dnsServer = "";
+
     private @Nullable Process pebble;
 
     @BeforeEach
@@ -70,12 +82,16 @@ class OrdersTest {
     }
 
     private ServiceId deploy() {
+        return deploy("shop.test");
+    }
+
+    private ServiceId deploy(String host) {
         ServiceId id =
                 world.services.create(
                         routed(
                                 "web",
                                 "front",
-                                "route.1.host=shop.test",
+                                "route.1.host=" + host,
                                 "acme.directory=https://127.0.0.1:" + port + "/dir",
                                 "acme.root=root",
                                 "acme.email=ops@shop.test"));
@@ -100,6 +116,10 @@ class OrdersTest {
         if (slowValidation) {
             builder.environment()
                     .putAll(Map.of("PEBBLE_VA_NOSLEEP", "0", "PEBBLE_VA_SLEEPTIME", "100000"));
+        }
+        if (!dnsServer.isEmpty()) {
+            builder.environment().remove("PEBBLE_VA_ALWAYS_VALID");
+            builder.command().addAll(List.of("-dnsserver", dnsServer));
         }
         pebble = builder.start();
         assertThat(
@@ -222,6 +242,51 @@ class OrdersTest {
         startCa(", \"domainBlocklist\": [\"shop.test\"]");
         assertThat(pauses(5)).containsExactly(120L, 240L, 480L, 960L, 1920L);
         assertThat(problem()).contains("forbidden by policy");
+    }
+
+    @Test
+    void provesAWildcardThroughDns() throws Exception {
+        world.services.remove(
+                world.cluster.store.read(view -> view.serviceByName("web")).orElseThrow().id());
+        assertThatThrownBy(() -> deploy("*.shop.test"))
+                .isInstanceOf(BeltException.InvalidInput.class);
+        try (var zone = new BindZone(folder);
+                var keeper =
+                        new DnsKeeper(world.cluster.store, world.cluster.log, Map::of, clock)) {
+            dnsServer = "127.0.0.1:" + zone.provider().port();
+            startCa("");
+            Duration delay = Duration.ofSeconds(30);
+            var settings =
+                    new DnsSettings(
+                            zone.provider(),
+                            List.of(TestZone.NAME),
+                            delay,
+                            1,
+                            List.of(),
+                            delay,
+                            "");
+            new ResourceOps(world.cluster.store, world.cluster.log)
+                    .apply(
+                            ResourceChange.put(DnsSettings.KIND, DnsSettings.NAME, 0, settings)
+                                    .withSecret(
+                                            Bytes.of(
+                                                    TestZone.SECRET.getBytes(
+                                                            StandardCharsets.UTF_8))));
+            deploy("*.shop.test");
+            nameProblem = Optional.of("a wildcard cannot be checked over HTTP");
+            for (int i = 0; i < 4; i++) {
+                step();
+                keeper.pass();
+            }
+            assertThat(zone.values("_acme-challenge.shop.test", "TXT")).hasSize(1);
+            assertThat(logged("Pulled a task")).isZero();
+
+            clock.advance(delay);
+            finishOrder();
+            keeper.pass();
+            assertThat(shown()).startsWith("belt-cert-_.shop.test-");
+            assertThat(zone.values("_acme-challenge.shop.test", "TXT")).isEmpty();
+        }
     }
 
     @Test

@@ -38,15 +38,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A cluster of one manager with the networks `front` and `back`, whose proxy is kept step by step.
-final class RoutedCluster {
-    final SteppedCluster cluster = new SteppedCluster();
-    final ServiceOps services =
+public final class RoutedCluster {
+    public final SteppedCluster cluster = new SteppedCluster();
+    public final ServiceOps services =
             new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, cluster.clock);
     final FileOps files = new FileOps(cluster.store, cluster.log);
     final NetworkOps networks = new NetworkOps(cluster.store, cluster.log);
     final HttpsState own = new HttpsState(cluster.store, cluster.log);
 
-    RoutedCluster() {
+    public RoutedCluster() {
         cluster.propose(
                 new Action.PutCluster(
                         new Cluster(
@@ -87,7 +87,7 @@ final class RoutedCluster {
     }
 
     /// @param labels `KEY=VALUE` without `belt.`
-    static ServiceSpec routed(String name, String network, String... labels) {
+    public static ServiceSpec routed(String name, String network, String... labels) {
         ServiceSpec plain = Specs.on(Specs.replicated(name, 1), network);
         Map<String, String> all =
                 Stream.of(labels)
@@ -102,12 +102,12 @@ final class RoutedCluster {
                         kind, name, Map.of(), "", Bytes.of(text.getBytes(StandardCharsets.UTF_8))));
     }
 
-    void keepProxy() {
+    public void keepProxy() {
         new ProxyKeeper(cluster.store, cluster.log, cluster.clock).run();
         cluster.settle();
     }
 
-    <T extends Record> void put(ResourceType<T> type, String name, T value) {
+    public <T extends Record> void put(ResourceType<T> type, String name, T value) {
         new ResourceOps(cluster.store, cluster.log).apply(ResourceChange.put(type, name, 0, value));
     }
 

@@ -11,6 +11,7 @@ import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.dispatcher.QueryBroker;
 import belt.control.dispatcher.VolumeSurveys;
+import belt.control.dns.DnsKeeper;
 import belt.control.health.HealthMonitor;
 import belt.control.https.Https;
 import belt.control.image.ImageTracker;
@@ -44,6 +45,7 @@ public final class LeaderRole implements AutoCloseable {
     private final BackupOps backups;
     private final InfluxPush push;
     private final Https https;
+    private final DnsKeeper dns;
     private final ImageTracker images;
     private final VolumeSurveys volumes;
     private final Notifier notifier;
@@ -69,6 +71,7 @@ public final class LeaderRole implements AutoCloseable {
         this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
+        this.dns = new DnsKeeper(store, proposer, membership::members, clock);
         this.notifier = new Notifier(store, proposer, HttpWebhookSender.DEFAULT);
         this.health = new HealthMonitor(store, membership::members, notifier, clock);
     }
@@ -79,6 +82,7 @@ public final class LeaderRole implements AutoCloseable {
         roles.start();
         push.start();
         https.start();
+        dns.start();
         images.start();
         health.start();
     }
@@ -165,6 +169,7 @@ public final class LeaderRole implements AutoCloseable {
     public void close() {
         health.close();
         https.close();
+        dns.close();
         images.close();
         push.close();
         roles.close();

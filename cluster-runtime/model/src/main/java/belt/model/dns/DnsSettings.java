@@ -3,6 +3,7 @@ package belt.model.dns;
 import belt.model.ResourceAccess;
 import belt.model.ResourceAccess.Level;
 import belt.model.ResourceType;
+import belt.model.route.Route;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +50,16 @@ public record DnsSettings(
         return zones.stream()
                 .filter(zone -> ("." + name).endsWith("." + zone))
                 .max(Comparator.comparingInt(String::length));
+    }
+
+    /// Why a cluster with these settings cannot obtain a route's certificate.
+    public static Optional<String> findObstacle(Optional<DnsSettings> settings, Route route) {
+        return route.needsDnsChallenge()
+                        && settings.flatMap(each -> each.findZone(route.host())).isEmpty()
+                ? Optional.of(
+                        route.host()
+                                + " is a wildcard, which needs its zone under dns in the cluster file, your own certificate or https: false")
+                : Optional.empty();
     }
 
     public DnsSettings withSecretDigest(String other) {

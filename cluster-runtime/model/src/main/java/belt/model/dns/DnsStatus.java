@@ -47,6 +47,10 @@ public record DnsStatus(
             return claimed || !problem.isEmpty();
         }
 
+        public String describeProblem() {
+            return "cannot update DNS for " + name + ": " + problem;
+        }
+
         public Host withProblem(String other) {
             return new Host(name, claimed, other, unroutedSince);
         }

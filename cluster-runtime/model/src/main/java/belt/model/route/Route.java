@@ -59,10 +59,6 @@ public record Route(
         if (certificate.isEmpty() && !key.isEmpty()) {
             throw new IllegalArgumentException(host + " has a key but no certificate");
         }
-        if (host.startsWith("*.") && https && certificate.isEmpty()) {
-            throw new IllegalArgumentException(
-                    host + " is a wildcard, which needs your own certificate or https: false");
-        }
     }
 
     /// As {@link #host(String)}, but also accepts a wildcard such as `*.example.com`.
@@ -72,6 +68,11 @@ public record Route(
 
     public boolean isWildcard() {
         return host.startsWith("*.");
+    }
+
+    /// Whether a CA is to issue a wildcard certificate, which requires the DNS-01 challenge.
+    public boolean needsDnsChallenge() {
+        return isWildcard() && https && certificate.isEmpty();
     }
 
     public boolean matchesHost(String name) {

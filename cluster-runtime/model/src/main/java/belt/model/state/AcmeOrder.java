@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param problem why the last attempt failed; empty if it did not
 /// @param retryAt the time of the next attempt; null while one is in progress, or if retrying cannot help
 /// @param challenged whether the CA has been asked to validate the order at `url`
+/// @param dnsProof the text that the CA expects in DNS for a wildcard; empty until it is known
 public record AcmeOrder(
         String host,
         String directory,
@@ -23,7 +24,8 @@ public record AcmeOrder(
         String problem,
         @Nullable Instant retryAt,
         List<FailureCount> failures,
-        boolean challenged) {
+        boolean challenged,
+        String dnsProof) {
     public static final ResourceType<AcmeOrder> KIND =
             new ResourceType<>(
                     "acme-order",
@@ -44,11 +46,15 @@ public record AcmeOrder(
             String problem,
             @Nullable Instant retryAt,
             List<FailureCount> failures) {
-        this(host, directory, url, problem, retryAt, failures, false);
+        this(host, directory, url, problem, retryAt, failures, false, "");
     }
 
     public AcmeOrder withChallengePosted() {
-        return new AcmeOrder(host, directory, url, "", null, failures, true);
+        return new AcmeOrder(host, directory, url, "", null, failures, true, dnsProof);
+    }
+
+    public AcmeOrder withDnsProof(String proof) {
+        return new AcmeOrder(host, directory, url, "", null, failures, challenged, proof);
     }
 
     public int count(AcmeFailure cause) {
@@ -68,6 +74,13 @@ public record AcmeOrder(
         counts.add(new FailureCount(cause, count(cause) + 1));
         boolean open = cause != AcmeFailure.REFUSED;
         return new AcmeOrder(
-                host, directory, open ? url : "", message, retry, counts, open && challenged);
+                host,
+                directory,
+                open ? url : "",
+                message,
+                retry,
+                counts,
+                open && challenged,
+                open ? dnsProof : "");
     }
 }

@@ -8,6 +8,8 @@ import belt.core.Deadline;
 import belt.model.FileReference;
 import belt.model.TaskState;
 import belt.model.TypedResource;
+import belt.model.dns.DnsSettings;
+import belt.model.dns.DnsStatus;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.state.AcmeOrder;
@@ -46,6 +48,8 @@ public final class RouteStates {
     private final List<TaskSummary> tasks;
     private final List<TypedResource<HostCertificate>> certificates;
     private final List<TypedResource<AcmeOrder>> orders;
+    private final Optional<DnsSettings> dns;
+    private final DnsStatus dnsStatus;
     private final Instant now;
 
     private RouteStates(ClusterClient client, Instant now, BackendProbes probes) {
@@ -59,6 +63,13 @@ public final class RouteStates {
                         .orElse(List.of());
         this.orders = client.resources().list(AcmeOrder.KIND);
         this.certificates = client.resources().list(HostCertificate.KIND);
+        this.dns =
+                client.resources()
+                        .find(DnsSettings.KIND, DnsSettings.NAME)
+                        .filter(_ -> client.cluster().findTrial().isEmpty());
+        this.dnsStatus =
+                dns.flatMap(_ -> client.resources().find(DnsStatus.KIND, DnsStatus.NAME))
+                        .orElse(DnsStatus.EMPTY);
         this.now = now;
         this.client = client;
     }
@@ -84,7 +95,9 @@ public final class RouteStates {
                 .gather(
                         Gatherers.mapConcurrent(
                                 ClusterClient.MAX_CONCURRENT_REQUESTS,
-                                each -> states.state(each.getKey(), each.getValue())))
+                                each ->
+                                        states.withDns(
+                                                states.state(each.getKey(), each.getValue()))))
                 .toList();
     }
 
@@ -117,6 +130,35 @@ public final class RouteStates {
                 return states;
             }
         }
+    }
+
+    /// A route whose records were published earlier is still served while they cannot be updated.
+    private RouteState withDns(RouteState state) {
+        String name = state.route().host();
+        if (dns.flatMap(each -> each.findZone(name)).isEmpty()) {
+            return state;
+        }
+        DnsStatus.Host host =
+                dnsStatus.findHost(name).filter(DnsStatus.Host::wasAttempted).orElse(null);
+        if (host == null) {
+            return state.problem().isEmpty()
+                    ? new RouteState(
+                            state.service(),
+                            state.route(),
+                            Stage.COMING,
+                            name + " is waiting for its DNS records",
+                            "")
+                    : state;
+        }
+        if (host.problem().isEmpty() || (host.claimed() && !state.problem().isEmpty())) {
+            return state;
+        }
+        return new RouteState(
+                state.service(),
+                state.route(),
+                host.claimed() ? state.stage() : Stage.FAILING,
+                host.describeProblem(),
+                "belt help dns");
     }
 
     private RouteState state(ServiceSummary service, Route route) {

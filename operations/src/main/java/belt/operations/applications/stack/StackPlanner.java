@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.model.dns.DnsSettings;
 import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.bind.BindState;
 import belt.operations.applications.relocation.PlannedNode;
@@ -81,6 +82,11 @@ public final class StackPlanner {
         // before registries are queried, which can take long
         StackChecks.checkNames(stack, all, project.inactive());
         StackChecks.check(stack, live, options.leftovers());
+        // `belt up` checks against its cluster file, whose settings may not be stored yet.
+        if (options.leftovers() != StackPlan.Leftovers.REMOVE_OWN) {
+            stack.requireWildcardZones(
+                    () -> manager.resources().find(DnsSettings.KIND, DnsSettings.NAME));
+        }
         StackChecks.checkContainers(stack, all);
         StackChecks.checkNodePorts(stack.mergedWith(all), all, manager.services()::reservedPorts);
         ClaimPlan claims =

@@ -7,7 +7,9 @@ import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
+import belt.model.dns.DnsSettings;
 import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.file.FileProblem;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -172,6 +175,21 @@ public record StackSpec(
     BeltException cannotRun(ObjectName object, String reason) {
         return new BeltException.InvalidInput(
                 FileProblem.CANNOT_RUN, source.place(object) + ": " + reason);
+    }
+
+    /// @param dns only called if a route needs a wildcard certificate
+    /// @throws BeltException.InvalidInput if the cluster could not obtain one
+    public void requireWildcardZones(Supplier<Optional<DnsSettings>> dns) {
+        services()
+                .forEach((name, spec) ->
+                        spec.routes().stream()
+                                .filter(Route::needsDnsChallenge)
+                                .flatMap(route ->
+                                        DnsSettings.findObstacle(dns.get(), route).stream())
+                                .findFirst()
+                                .ifPresent(obstacle -> {
+                                    throw cannotRun(ObjectName.service(name), obstacle);
+                                }));
     }
 
     /// These services and all that they depend on, dependencies first.

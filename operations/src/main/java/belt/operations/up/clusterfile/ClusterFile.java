@@ -35,7 +35,8 @@ public record ClusterFile(
         ProxySettings proxy,
         PoolRequest pool,
         GroupRules rules,
-        List<AlertEntry> alerts) {
+        List<AlertEntry> alerts,
+        Optional<DnsEntry> dns) {
     public ClusterFile {
         alerts = List.copyOf(alerts);
         machines = List.copyOf(machines);
@@ -86,7 +87,8 @@ public record ClusterFile(
                 proxy,
                 pool,
                 rules,
-                alerts);
+                alerts,
+                dns);
     }
 
     /// All machine names, in the file's order.

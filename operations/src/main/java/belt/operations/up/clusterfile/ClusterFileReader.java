@@ -35,6 +35,7 @@ public final class ClusterFileReader {
                     EngineKeys.KEY,
                     GroupKeys.KEY,
                     AlertEntry.KEY,
+                    DnsEntry.KEY,
                     PoolRequest.KEY,
                     PoolRequest.MASK_KEY);
     private static final List<String> MACHINE =
@@ -133,7 +134,8 @@ public final class ClusterFileReader {
                         ProxyKeys.read(top.get(ProxyKeys.KEY)),
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups),
-                        AlertEntry.read(top.get(AlertEntry.KEY)));
+                        AlertEntry.read(top.get(AlertEntry.KEY)),
+                        Optional.ofNullable(top.get(DnsEntry.KEY)).map(DnsEntry::read));
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")

@@ -21,6 +21,7 @@ import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
@@ -39,6 +40,9 @@ public final class AcmeClient implements AutoCloseable {
 
         /// The CA has been asked to validate the name.
         record Challenged() implements Progress {}
+
+        /// The CA can validate a wildcard once this text is in DNS.
+        record NeedsRecord(String proof) implements Progress {}
 
         /// @param chain in PEM
         record Issued(String chain) implements Progress {}
@@ -71,16 +75,17 @@ public final class AcmeClient implements AutoCloseable {
     /// Takes the next step that an order needs.
     ///
     /// @param challenged whether the challenge was posted before. It stays pending during validation, and is posted once (RFC 8555 §7.5.1)
+    /// @param dnsProof the text that is visible in DNS; empty if there is none
     /// @param key of the certificate
-    public Progress advance(String url, boolean challenged, KeyPair key) throws OrderFailed {
+    public Progress advance(String url, boolean challenged, String dnsProof, KeyPair key)
+            throws OrderFailed {
         return ask(login -> {
             Order order = login.bindOrder(URI.create(url).toURL());
             Instant notBefore = order.fetch().orElse(Instant.EPOCH);
             switch (order.getStatus()) {
                 case PENDING -> {
                     if (!challenged) {
-                        prove(order);
-                        return new Progress.Challenged();
+                        return prove(order, dnsProof);
                     }
                 }
                 case READY -> order.execute(key);
@@ -95,18 +100,28 @@ public final class AcmeClient implements AutoCloseable {
         });
     }
 
-    private static void prove(Order order) throws AcmeException, OrderFailed {
+    private static Progress prove(Order order, String dnsProof) throws AcmeException, OrderFailed {
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() == Status.PENDING) {
                 Challenge challenge =
-                        authorization
-                                .findChallenge(Http01Challenge.class)
-                                .orElseThrow(() -> refused("it does not offer an HTTP challenge"));
+                        authorization.isWildcard()
+                                ? authorization
+                                        .findChallenge(Dns01Challenge.class)
+                                        .orElseThrow(
+                                                () -> refused("it does not offer a DNS challenge"))
+                                : authorization
+                                        .findChallenge(Http01Challenge.class)
+                                        .orElseThrow(() ->
+                                                refused("it does not offer an HTTP challenge"));
+                if (challenge instanceof Dns01Challenge dns && !dns.getDigest().equals(dnsProof)) {
+                    return new Progress.NeedsRecord(dns.getDigest());
+                }
                 if (challenge.getStatus() == Status.PENDING) {
                     trigger(challenge);
                 }
             }
         }
+        return new Progress.Challenged();
     }
 
     private static void trigger(Challenge challenge) throws AcmeException {

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The HTTP proxy that provisioning configured for this node.
-final class OutboundProxy {
-    static final Path FILE = Path.of("/etc/belt/proxy.env");
+public final class OutboundProxy {
+    public static final Path FILE = Path.of("/etc/belt/proxy.env");
 
     private OutboundProxy() {}
 
     /// Empty if the file is missing or invalid, or if `no_proxy` covers the host.
-    static Optional<InetSocketAddress> find(Path file, String host) {
+    public static Optional<InetSocketAddress> find(Path file, String host) {
         try {
             String text = Files.readString(file);
             String proxy = value(text, "https_proxy");

@@ -42,7 +42,8 @@ final class OrderSecret extends SecretForm<AcmeOrder> {
                                 new AcmeOrder.FailureCount(cause, number(labels, counter(cause))))
                         .filter(each -> each.count() > 0)
                         .toList(),
-                labels.containsKey(CHALLENGED));
+                labels.containsKey(CHALLENGED),
+                "");
     }
 
     @Override

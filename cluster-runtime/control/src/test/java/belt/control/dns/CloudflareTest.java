@@ -1,0 +1,80 @@
+package belt.control.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.model.Node;
+import belt.store.Action;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CloudflareTest extends DnsKeeperContract {
+    @Override
+    TestZone open(Path directory) throws IOException {
+        return new FakeCloudflare();
+    }
+
+    private FakeCloudflare api() {
+        return (FakeCloudflare) zone;
+    }
+
+    @Test
+    void editsRecordsInPlaceAndKeepsThemBehindTheCdn() throws IOException {
+        api().add(new FakeCloudflare.Entry("1", HOST, "A", "203.0.113.1", 1, true));
+        dns.configure(TestZone.SECRET, 60, HOST);
+        dns.route(HOST);
+        dns.withdraw(1, 2);
+        assertPublished(HOST, 3, 4);
+        assertThat(api().entries(HOST, "A")).allMatch(FakeCloudflare.Entry::proxied);
+        assertThat(api().deletions).hasValue(0);
+    }
+
+    @Test
+    void backsOffWhileRateLimited() throws IOException {
+        api().rateLimited = true;
+        dns.route(
+                IntStream.range(0, 30)
+                        .mapToObj(i -> "h" + i + ".shop.test")
+                        .toArray(String[]::new));
+        IntStream.range(0, 60).forEach(_ -> dns.pass());
+        assertThat(api().requests).hasValueLessThan(60);
+        api().rateLimited = false;
+        dns.pass(Duration.ofMinutes(1));
+        assertPublished("h29.shop.test", 1, 2);
+    }
+
+    @Test
+    void aLabelOverridesOrExcludesANode() throws IOException {
+        Map.of(1, "none", 2, "192.0.2.9, 2001:DB8:0::9")
+                .forEach((number, value) -> {
+                    Node node = dns.cluster.node(dns.node(number));
+                    dns.cluster.propose(
+                            new Action.PutNode(
+                                    node.withSpec(
+                                            node.spec().withLabel(AddressSelector.LABEL, value)),
+                                    node.meta().version()));
+                });
+        dns.route(HOST);
+        assertPublished(HOST, 9, 3);
+    }
+
+    @Test
+    void aLeaderWithoutQuorumChangesNothing() throws IOException {
+        dns.route(HOST);
+        IntStream.rangeClosed(2, 4).forEach(i -> dns.cluster.down(dns.node(i)));
+        try (var isolated =
+                new DnsKeeper(
+                        dns.cluster.store,
+                        _ -> CompletableFuture.failedFuture(new IllegalStateException("no quorum")),
+                        Map::of,
+                        dns.cluster.clock)) {
+            assertThatThrownBy(isolated::pass).hasStackTraceContaining("no quorum");
+        }
+        assertPublished(HOST, 1, 2);
+    }
+}

@@ -1,0 +1,67 @@
+package belt.operations.up;
+
+import belt.client.ClientProblem;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Sha256;
+import belt.model.dns.DnsSettings;
+import belt.operations.access.api.Apis;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.DnsEntry;
+import belt.operations.workspace.invocation.Environment;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of `belt up` for the DNS settings.
+public record DnsPart(Apis apis, Environment environment) {
+    /// Adds the step that changes the settings, if any. It precedes the steps that need them: removals and deployments.
+    void addTo(List<UpStep> steps, ClusterFile file, CurrentState now) throws InterruptedException {
+        Optional<DnsSettings> stored =
+                now.nodes().isEmpty()
+                        ? Optional.empty()
+                        : apis.recentManager().resources().find(DnsSettings.KIND, DnsSettings.NAME);
+        if (file.dns().isEmpty()) {
+            stored.ifPresent(_ -> steps.add(new UpStep.RemoveDns()));
+            return;
+        }
+        DnsEntry entry = file.dns().get();
+        String value = environment.variable(entry.variable()).orElse("").strip();
+        // Unchanged settings keep the stored credentials if the variable is not set.
+        DnsSettings wanted =
+                entry.settings()
+                        .withSecretDigest(
+                                value.isEmpty()
+                                        ? stored.map(DnsSettings::secretDigest).orElse("")
+                                        : Sha256.ofText(value));
+        if (!stored.equals(Optional.of(wanted))) {
+            if (!now.nodes().isEmpty()) {
+                requireCapableManagers();
+            }
+            long before =
+                    steps.stream()
+                            .takeWhile(step ->
+                                    !(step instanceof UpStep.Deploy
+                                            || (step instanceof UpStep.RemoveMachines
+                                                    && !now.nodes().isEmpty())))
+                            .count();
+            steps.add(
+                    (int) before,
+                    new UpStep.ConfigureDns(
+                            wanted, entry.requireSecret(value), stored.isPresent()));
+        }
+    }
+
+    /// An older manager would stop updating the records as soon as it became the leader.
+    private void requireCapableManagers() throws InterruptedException {
+        for (NodeSummary node : apis.recentManager().nodes().list()) {
+            if (node.manager() && !node.description().knowsDns()) {
+                throw new BeltException.Refused(
+                                ClientProblem.NOT_UNDERSTOOD,
+                                "manager "
+                                        + node.hostname()
+                                        + " cannot manage DNS: its beltd is too old")
+                        .withRemedy("belt upgrade");
+            }
+        }
+    }
+}
