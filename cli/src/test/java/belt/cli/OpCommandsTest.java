@@ -51,7 +51,7 @@ class OpCommandsTest {
                             .filter(each -> each.matches("\\d+"))
                             .toList()
                             .getLast();
-            String again = "node upgrade --reboot --batch 1 " + worker;
+            String again = "node upgrade --reboot " + worker;
             assertThat(cluster.belt(1, "op attach " + id).err)
                     .contains("try:  belt " + again + "\n");
 
@@ -109,7 +109,9 @@ class OpCommandsTest {
                     .allMatch(node -> node.availability() == Availability.ACTIVE);
 
             cluster.belt("op attach " + open(cluster));
-            assertThat(workers.get(1).boots()).isEqualTo(boots.get(1) + 1);
+            assertThat(workers)
+                    .map(Host::boots)
+                    .containsExactly(boots.get(0) + 1, boots.get(1) + 1);
             cluster.assertWhole();
         });
     }
@@ -138,7 +140,7 @@ class OpCommandsTest {
             cluster.belt("node upgrade --reboot " + worker);
             assertThat(followed.get()).isZero();
             assertThat(other.err)
-                    .startsWith("belt node upgrade --reboot --batch 1 " + worker)
+                    .startsWith("belt node upgrade --reboot " + worker)
                     .endsWith("done\n");
             cluster.assertWhole();
         });

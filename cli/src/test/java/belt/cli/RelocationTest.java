@@ -230,7 +230,10 @@ class RelocationTest {
                 (cluster, _) -> {
                     assertThat(cluster.belt("node upgrade --reboot --plan").err)
                             .doesNotContain("refused");
-                    assertThat(cluster.belt("node upgrade --reboot --batch 2 --plan").err)
+                    assertThat(
+                                    cluster.belt(
+                                                    "node upgrade --reboot --batch 2 --canary 2 --plan")
+                                            .err)
                             .contains("refused");
                 });
     }
@@ -310,6 +313,8 @@ class RelocationTest {
                     assertThat(cluster.belt(9, "node upgrade --reboot").err)
                             .contains("data-loss was not accepted");
                     assertThat(cluster.tasks().values()).containsExactly(workers.getLast());
+                    clear(cluster);
+                    cluster.belt("node upgrade --reboot");
                 });
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param plan the steps
 /// @param reached stage → the number of steps after which it is reached
 /// @param promises conditions that must hold before the node is ready
-/// @param rollback the way back if another version of beltd does not start; empty if the version stays
+/// @param rollback the way back if another build of beltd does not start; empty if the build stays
 /// @param addresses those that it writes into `beltd.yaml`
 /// @param warnings what the operator has to do
 record NodePlan(

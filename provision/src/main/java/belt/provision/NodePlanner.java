@@ -2,6 +2,7 @@ package belt.provision;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.shell.ShellScript;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.image.NodeImage;
@@ -39,6 +40,7 @@ final class NodePlanner {
                             Stream.of(
                                     NodePaths.CONFIG_DIR,
                                     NodePaths.NODE_CERTIFICATE,
+                                    NodePaths.REPLACED,
                                     NodePaths.SUPERVISE,
                                     NodePaths.SYSCTL_DIR,
                                     NodePaths.SYSCTL_OFF,
@@ -254,7 +256,9 @@ final class NodePlanner {
         boolean edited = differs(NodePaths.CONFIG, config, 0644);
         // another configuration may be one that the installed version cannot read
         NodeBundle bundle = edited ? offered : installedOr(offered);
+        boolean replaced = facts.files().containsKey(NodePaths.REPLACED);
         if (!bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()))) {
+            replaced |= facts.beltd().current().equals(bundle.version());
             installDnsmasq();
             installBundle(bundle);
         } else if (facts.beltd().current().isEmpty()) {
@@ -264,7 +268,11 @@ final class NodePlanner {
         }
         if (!facts.beltd().current().equals(bundle.version())) {
             steps.add(new Step.Link(NodePaths.CURRENT, bundle.version()));
-            planRollback();
+            if (facts.beltd().bundles().containsKey(facts.beltd().current())) {
+                planRollback(new Step.Link(NodePaths.CURRENT, facts.beltd().current()));
+            }
+        } else if (replaced) {
+            planRollback(restoreBuild(bundle));
         }
         file(NodePaths.CONFIG, config, 0644);
         String tls = tls();
@@ -280,6 +288,12 @@ final class NodePlanner {
             exemptFromNeedrestart();
         }
         startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);
+        if (replaced) {
+            if (!steps.contains(beltd.awaitAnswer())) {
+                steps.add(beltd.awaitAnswer());
+            }
+            steps.add(new Step.Remove(List.of(NodePaths.REPLACED)));
+        }
         removeOldBundles(bundle);
     }
 
@@ -300,19 +314,26 @@ final class NodePlanner {
                 : offered;
     }
 
-    private void planRollback() {
-        String former = facts.beltd().current();
-        if (facts.beltd().bundles().containsKey(former)) {
-            rollback =
-                    Optional.of(
-                            new NodePlan.Rollback(
-                                    former,
-                                    List.of(
-                                            new Step.Remove(List.of(NodePaths.APPLIED)),
-                                            new Step.Link(NodePaths.CURRENT, former),
-                                            beltd.run(Action.RESTART),
-                                            beltd.awaitAnswer())));
-        }
+    private void planRollback(Step restore) {
+        rollback =
+                Optional.of(
+                        new NodePlan.Rollback(
+                                facts.beltd().current(),
+                                List.of(
+                                        new Step.Remove(List.of(NodePaths.APPLIED)),
+                                        restore,
+                                        beltd.run(Action.RESTART),
+                                        beltd.awaitAnswer())));
+    }
+
+    private static Step restoreBuild(NodeBundle bundle) {
+        return new Step.Exec(
+                "restore the previous build of beltd",
+                ShellScript.load(NodePlanner.class, "restore-build.sh")
+                        .with("replaced", NodePaths.REPLACED)
+                        .with("installed", NodePaths.BUNDLES + "/" + bundle.version())
+                        .text(),
+                Duration.ofMinutes(1));
     }
 
     /// Small systems lack tar. Alpine's libc cannot run the bundle's Java.

@@ -13,7 +13,6 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Waiting;
 import belt.provision.ssh.connect.SshTarget;
-import belt.provision.step.BundleUpdates;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.StepEvent;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Turns machines into nodes: facts, then a plan, then its execution. Running it again finds nothing to do; running it
@@ -147,34 +147,45 @@ public final class NodeProvisioner {
             throws InterruptedException {
         Map<String, String> sites = new HashMap<>();
         specs.forEach(each -> sites.put(each.target().node(), each.spec().network().told().site()));
-        try (var carrier = new SiteCarriers(client, sites, limits.parallel());
-                var updates = new BundleUpdates()) {
-            var together =
-                    new NodeProvisioner(factsReader, renderer, new StepRunner(carrier, updates));
-            List<Fanout.Job<Provisioned>> jobs =
-                    specs.stream()
-                            .map(wanted ->
-                                    new Fanout.Job<>(
-                                            wanted.spec().name(),
-                                            () ->
-                                                    together.one(
-                                                            client, carrier, wanted, limits,
-                                                            listener)))
-                            .toList();
-            return new Fanout(limits.parallel()).run(jobs, listener.onOutcome());
+        try (var carrier = new SiteCarriers(client, sites, limits.parallel())) {
+            return provision(client, carrier, specs, limits, listener);
         }
+    }
+
+    /// The same with carriers that serve several calls.
+    public List<Outcome<Provisioned>> provision(
+            SshClient client,
+            SiteCarriers carrier,
+            List<NodeRequest> specs,
+            Limits limits,
+            Listener listener)
+            throws InterruptedException {
+        var together = new NodeProvisioner(factsReader, renderer, carrier.runner());
+        List<Fanout.Job<Provisioned>> jobs =
+                specs.stream()
+                        .map(wanted ->
+                                new Fanout.Job<>(
+                                        wanted.spec().name(),
+                                        () ->
+                                                together.one(
+                                                        client, carrier, wanted, limits, listener)))
+                        .toList();
+        return new Fanout(limits.parallel()).run(jobs, listener.onOutcome());
     }
 
     /// Plans many machines from their facts, many in parallel. Changes nothing, and waits for no machine.
     ///
+    /// @param summary what is kept of a plan, which contains whole files
     /// @return one outcome per request, in their order
-    public List<Outcome<Plan>> plans(SshClient client, List<NodeRequest> specs, int parallel)
+    public <T> List<Outcome<T>> plans(
+            SshClient client, List<NodeRequest> specs, int parallel, Function<Plan, T> summary)
             throws InterruptedException {
-        List<Fanout.Job<Plan>> jobs =
+        List<Fanout.Job<T>> jobs =
                 specs.stream()
                         .map(wanted ->
                                 new Fanout.Job<>(
-                                        wanted.spec().name(), () -> planned(client, wanted)))
+                                        wanted.spec().name(),
+                                        () -> summary.apply(planned(client, wanted))))
                         .toList();
         return new Fanout(parallel).run(jobs);
     }
@@ -253,13 +264,13 @@ public final class NodeProvisioner {
                     stop);
         } catch (BeltException.OperationFailed e) {
             NodePlan.Rollback back = planned.rollback().orElseThrow(() -> e);
-            if (!back.steps().getLast().equals(last.get())) {
+            if (back.steps().stream().noneMatch(step -> step.equals(last.get()))) {
                 throw e;
             }
             String result = "; rolled back to beltd " + back.version();
             try {
                 var plan = new Plan(planned.plan().node(), back.steps(), List.of());
-                runner.run(session, plan, listener.onEvent(), stop);
+                runner.run(session, plan, listener.onEvent(), StopRequest.NEVER);
             } catch (BeltException.OperationFailed _) {
                 result = "; beltd " + back.version() + " also failed to start";
             }

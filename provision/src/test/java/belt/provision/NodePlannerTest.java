@@ -295,6 +295,15 @@ class NodePlannerTest {
     }
 
     @Test
+    void keepsAReplacedBuildUntilTheNewOneResponds() {
+        TestFacts facts = converged(new TestFacts());
+        bundles = BundleSource.of(new NodeBundle(Path.of("b"), "cd".repeat(32), "1.0", "x86_64"));
+
+        assertThat(summaries(plan(facts)))
+                .endsWith("wait for /run/belt/docker.sock", "remove /opt/belt/.replaced");
+    }
+
+    @Test
     void startsWhatDoesNotRun() {
         TestFacts facts = converged(new TestFacts());
         HostFacts.Beltd before = facts.build().beltd();

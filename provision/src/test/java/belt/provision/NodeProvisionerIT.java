@@ -257,6 +257,17 @@ class NodeProvisionerIT {
                                 .contains("beltd.yaml:3: unknown key"))
                 .hasFieldOrPropertyWithValue("code", ProvisionProblem.SERVICE_DID_NOT_START);
         assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
+
+        NodeSpec rebuilt =
+                spec(
+                        machine,
+                        FakeBundle.write(
+                                Files.createDirectory(folder.resolve("rebuilt")), "1.1", broken),
+                        List.of());
+        var sameVersion = List.of(new NodeRequest(LocalMachines.target(machine), rebuilt));
+        assertThatThrownBy(() -> provision(hosts, sameVersion))
+                .hasMessageEndingWith("rolled back to beltd 1.1");
+        assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
     }
 
     private static HostFacts forRemoval(SshSession session) throws InterruptedException {

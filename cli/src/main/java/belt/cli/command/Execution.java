@@ -199,7 +199,7 @@ public final class Execution {
             if (summarizes) {
                 call.out().planSummary(planning.changes());
             } else {
-                planning.changes().forEach(call.out()::plan);
+                call.out().byRange(planning.changes(), true);
             }
             for (Step step : inPlan) {
                 step.run();

@@ -153,6 +153,25 @@ public final class Out implements Reporter {
         }
     }
 
+    /// Prints the changes of many nodes, combined by range: as a plan, or as {@link #applied} does.
+    public void byRange(List<PlannedChange> changes, boolean asPlan) {
+        if (asPlan || structured()) {
+            planned |= !changes.isEmpty();
+            plan.addAll(changes);
+        }
+        if (!structured()) {
+            for (String text :
+                    PlannedChange.lines(
+                            style.verbose() > 0 ? changes : PlanRanges.combine(changes))) {
+                if (asPlan) {
+                    line(VisibleText.of(text));
+                } else {
+                    say(text);
+                }
+            }
+        }
+    }
+
     /// Prints the plan of a deployment as a {@link PlanSummary}.
     public void planSummary(List<PlannedChange> changes) {
         planned |= !changes.isEmpty();

@@ -11,6 +11,7 @@ import belt.operations.data.DataWiring;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.machines.node.NodeBundles;
+import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.join.ClusterInit;
 import belt.operations.membership.join.ClusterPool;
 import belt.operations.membership.join.Finishes;
@@ -50,18 +51,24 @@ import belt.operations.membership.rotation.RotationProgress;
 import belt.operations.membership.rotation.SshKeyRotation;
 import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.membership.tracking.OperationRecorder;
+import belt.operations.membership.tracking.OperationRecords;
+import belt.operations.membership.tracking.UpgradeLock;
 import belt.operations.membership.upgrade.ManagerUpgrade;
 import belt.operations.membership.upgrade.MemberSteps;
 import belt.operations.membership.upgrade.NodeUpgrade;
 import belt.operations.membership.upgrade.NodeUpgradePlan;
 import belt.operations.membership.upgrade.PendingUpdates;
+import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.membership.upgrade.UpgradePlanner;
 import belt.operations.membership.upgrade.UpgradeRun;
+import belt.operations.membership.upgrade.Waves;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.FailLimit;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
+import belt.provision.neighbour.SiteCarriers;
 import java.util.List;
 import java.util.Set;
 
@@ -233,6 +240,11 @@ public final class MembershipWiring {
     }
 
     public MachineSteps machineSteps(Progress progress) {
+        return machineSteps(progress, machines.provisioning(progress), Exclusive.HELD);
+    }
+
+    private MachineSteps machineSteps(
+            Progress progress, NodeProvisioning provisioning, Exclusive lock) {
         MachinePower power = machines.power(progress);
         return new MachineSteps(
                 context.cluster(),
@@ -243,15 +255,17 @@ public final class MembershipWiring {
                         power,
                         access.ssh(),
                         context.limits(),
-                        context.interrupts()),
-                daemon -> recoveryWaiter(progress, daemon),
+                        context.interrupts(),
+                        lock),
+                daemon -> recoveryWaiter(progress, provisioning, daemon),
                 progress);
     }
 
-    private RecoveryWaiter recoveryWaiter(Progress progress, RecoveryWaiter.Daemon daemon) {
+    private RecoveryWaiter recoveryWaiter(
+            Progress progress, NodeProvisioning provisioning, RecoveryWaiter.Daemon daemon) {
         return new RecoveryWaiter(
                 access.apis(),
-                machines.provisioning(progress),
+                provisioning,
                 context.out(),
                 context.interrupts(),
                 context.limits().timeout(),
@@ -273,7 +287,10 @@ public final class MembershipWiring {
     }
 
     public UpgradePlanner upgradePlanner(
-            List<NodeSummary> nodes, NodeUpgradePlan.Scope scope, int batch) {
+            List<NodeSummary> nodes,
+            NodeUpgradePlan.Scope scope,
+            FailLimit batch,
+            Set<String> rebooted) {
         var pending =
                 new PendingUpdates(
                         machines.provisioning(Progress.NONE),
@@ -286,11 +303,27 @@ public final class MembershipWiring {
                 pending,
                 nodes,
                 scope,
-                batch);
+                Waves.Pace.of(
+                        context.limits(),
+                        batch,
+                        (int) nodes.stream().filter(node -> !node.manager()).count()),
+                rebooted);
+    }
+
+    public UpgradeLock upgradeLock(Exclusive clusterLock, String command, Runnable cancel) {
+        return new UpgradeLock(
+                context.cluster(),
+                clusterLock,
+                new OperationRecords(silentApis()),
+                operationRecorder(command, cancel),
+                context.environment().clock(),
+                context.out(),
+                context.interrupts());
     }
 
     /// @param again the command that continues it after an interruption
-    public UpgradeRun upgradeRun(Progress progress, String again) {
+    public UpgradeRun upgradeRun(
+            Progress progress, String again, UpgradeLock lock, UpgradePlan plan) {
         ClusterState cluster = context.cluster();
         var stage = new StageProgress(progress);
         var members =
@@ -303,24 +336,32 @@ public final class MembershipWiring {
                         context.interrupts(),
                         context.limits().timeout(),
                         progress);
+        NodeProvisioning provisioning = machines.provisioning(stage);
+        SiteCarriers carriers =
+                provisioning.openCarriers(
+                        cluster.inventory().machines(),
+                        plan.bundleHolders(access.apis().machineNodes(plan.nodes())));
+        MachineSteps steps = machineSteps(stage, provisioning.through(carriers), lock);
         return new UpgradeRun(
                 cluster,
                 access.apis(),
+                lock,
+                carriers,
                 new ManagerUpgrade(
                         cluster,
                         rollingOperation(progress),
                         members,
-                        machineSteps(stage),
+                        steps,
                         machines.power(stage),
                         resizeRun(stage),
                         machines.provisioning(Progress.NONE),
                         progress,
                         again),
                 new NodeUpgrade(
-                        cluster,
-                        rollingOperation(progress),
+                        access.apis(),
+                        lock,
                         members,
-                        machineSteps(stage),
+                        steps,
                         evacuation(),
                         access.ssh(),
                         context.limits().parallel(),

@@ -2,10 +2,12 @@ package belt.provision.neighbour;
 
 import belt.core.BeltException;
 import belt.provision.neighbour.Neighbours.Neighbour;
+import belt.provision.neighbour.PassingScripts.Source;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.LineTail;
 import belt.provision.step.NodeBundle;
@@ -15,13 +17,17 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NeighbourCarrier.class);
 
-    /// A smaller file is sent faster than a machine is prepared to pass it on.
-    private static final long SMALL = 256 * 1024;
+    /// Fewer bytes for all machines together are sent faster than a machine is prepared to pass them on.
+    private static final long SMALL = 2 << 20;
 
     private static final int OWN_COPIES = 4;
     private static final int TRIES = 2;
@@ -42,6 +48,13 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     private final int machines;
     private final int together;
     private final int ownCopies;
+    private final Source source;
+    private final List<SshTarget> candidates;
+
+    /// By digest, the machines that may have kept the archive and have not been found to lack it.
+    private final Map<String, Deque<SshTarget>> holders = new ConcurrentHashMap<>();
+
+    private final ReentrantLock search = new ReentrantLock();
     private final Map<String, Neighbours> byDigest = new ConcurrentHashMap<>();
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Queue<Station> stations = new ConcurrentLinkedQueue<>();
@@ -56,6 +69,26 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
 
     /// @param ownCopies copies that are sent from here before a machine waits for a neighbour
     NeighbourCarrier(SshClient client, int machines, int together, int ownCopies) {
+        this(client, machines, together, ownCopies, Source.INCOMING, List.of());
+    }
+
+    /// A carrier that sends a copy only if no machine has one. The machines that serve an archive keep it for later commands.
+    ///
+    /// @param candidates the machines that may have kept an archive
+    static NeighbourCarrier keeping(
+            SshClient client, int machines, int together, List<SshTarget> candidates) {
+        return new NeighbourCarrier(client, machines, together, 0, Source.KEEP, candidates);
+    }
+
+    private NeighbourCarrier(
+            SshClient client,
+            int machines,
+            int together,
+            int ownCopies,
+            Source source,
+            List<SshTarget> candidates) {
+        this.source = source;
+        this.candidates = List.copyOf(candidates);
         this.client = client;
         this.machines = machines;
         this.together = together;
@@ -65,7 +98,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     @Override
     public void bring(SshSession session, NodeBundle bundle, String path, LongConsumer progress)
             throws InterruptedException {
-        if (machines <= ownCopies || size(bundle) < SMALL) {
+        if (machines <= Math.max(1, ownCopies) || size(bundle) * machines < SMALL) {
             BundleCarrier.upload().bring(session, bundle, path, progress);
             return;
         }
@@ -80,6 +113,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
                 };
         boolean arrived = false;
         for (int i = 0; i < TRIES && !arrived; i++) {
+            openHolder(bundle, neighbours);
             Optional<Neighbour> from = neighbours.next();
             try {
                 if (from.isPresent()) {
@@ -89,14 +123,16 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
                     BundleCarrier.upload().bring(session, bundle, path, moved);
                     arrived = true;
                 }
+                // before the transfer ends, so that waiting machines see that a source is coming
+                if (arrived) {
+                    passOn(session, bundle, neighbours);
+                }
             } finally {
                 neighbours.ended(from, arrived);
             }
         }
         if (!arrived) {
             BundleCarrier.upload().bring(session, bundle, path, moved);
-        }
-        if (neighbours.wantsAnother()) {
             passOn(session, bundle, neighbours);
         }
     }
@@ -162,13 +198,51 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
 
     private void passOn(SshSession session, NodeBundle bundle, Neighbours neighbours)
             throws InterruptedException {
+        if (neighbours.wantsAnother()
+                && open(session.target(), bundle, source, neighbours)
+                && source == Source.KEEP) {
+            holdersOf(bundle).addFirst(session.target());
+        }
+    }
+
+    private Deque<SshTarget> holdersOf(NodeBundle bundle) {
+        return holders.computeIfAbsent(
+                bundle.sha256(), _ -> new ConcurrentLinkedDeque<>(candidates));
+    }
+
+    /// Finds a source after an earlier command, or after the stations have ended during a long pause.
+    private void openHolder(NodeBundle bundle, Neighbours neighbours) throws InterruptedException {
+        search.lockInterruptibly();
         try {
-            String address =
-                    addresses.getOrDefault(session.target().node(), session.target().host());
-            stations.add(Station.open(client, session, address, bundle, neighbours));
+            Deque<SshTarget> left = holdersOf(bundle);
+            while (neighbours.lacksSource() && !left.isEmpty()) {
+                neighbours.expectHolder();
+                open(left.removeFirst(), bundle, Source.KEPT, neighbours);
+            }
+        } finally {
+            search.unlock();
+        }
+    }
+
+    /// @return whether the machine has the archive
+    private boolean open(SshTarget machine, NodeBundle bundle, Source from, Neighbours neighbours)
+            throws InterruptedException {
+        try {
+            String address = addresses.getOrDefault(machine.node(), machine.host());
+            Station station =
+                    Station.open(
+                            client,
+                            machine,
+                            address,
+                            PassingScripts.serve(bundle, from),
+                            neighbours);
+            stations.removeIf(Station::isOver);
+            stations.add(station);
+            return !station.isOver();
         } catch (BeltException e) {
             neighbours.withdraw();
-            LOG.info("{} passes no bundle on: {}", session.target().node(), e.getMessage());
+            LOG.info("{} passes no bundle on: {}", machine.node(), e.getMessage());
+            return false;
         }
     }
 

@@ -12,10 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Decides which machine gets a file from where, and which one passes it on: the first copies are sent from here, all
 /// others by machines that have it. Thread-safe.
 final class Neighbours {
-    /// Copies that a neighbour sends at a time, and in all.
+    /// Copies that a neighbour sends at a time.
     static final int AT_ONCE = 3;
-
-    static final int COPIES = 60;
 
     /// Neighbours at a time: each is a connection from here.
     private static final int MAX_COUNT = 32;
@@ -23,6 +21,9 @@ final class Neighbours {
     /// Failed transfers without a successful one after which no more neighbours are tried: the network keeps the machines
     /// apart.
     static final int HOPELESS = 3;
+
+    /// The factor on the patience while a machine prepares to serve: it unpacks the bundle first, and no bytes move.
+    private static final int PREPARATION = 8;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -57,6 +58,9 @@ final class Neighbours {
         private int busy;
         private int sent;
 
+        /// The failures in a row that are attributed to the receivers, once it has delivered a copy.
+        private int credit;
+
         /// @param host its address for the other machines
         /// @param token what a machine says to get the file
         Neighbour(String host, String token) {
@@ -73,7 +77,7 @@ final class Neighbours {
         }
 
         private boolean isFree() {
-            return busy < AT_ONCE && sent < COPIES;
+            return busy < AT_ONCE;
         }
     }
 
@@ -94,12 +98,16 @@ final class Neighbours {
                     if (free.isPresent() && !isHopeless()) {
                         free.get().busy++;
                         free.get().sent++;
+                        moved();
                         moving++;
                         return free;
                     }
-                    long left = patience.toNanos() - (System.nanoTime() - lastChange);
+                    long left =
+                            patience.toNanos() * (coming > 0 ? PREPARATION : 1)
+                                    - (System.nanoTime() - lastChange);
                     if (own < ownCopies || isHopeless() || moving + coming == 0 || left <= 0) {
                         own++;
+                        moved(); // the others wait for this copy
                         moving++;
                         return Optional.empty();
                     }
@@ -125,9 +133,12 @@ final class Neighbours {
                 neighbour.busy--;
                 if (arrived) {
                     reached = true;
+                    neighbour.credit = AT_ONCE;
                 } else {
                     failures++;
-                    neighbours.remove(neighbour);
+                    if (neighbour.credit-- <= 0) {
+                        neighbours.remove(neighbour);
+                    }
                     expected++; // it asks again
                 }
             });
@@ -143,10 +154,25 @@ final class Neighbours {
     boolean wantsAnother() {
         lock.lock();
         try {
-            long able = neighbours.stream().filter(each -> each.sent < COPIES).count() + coming;
+            long able = (long) neighbours.size() + coming;
             boolean wanted = !isHopeless() && able < most && able * AT_ONCE < expected + waiting;
             coming += wanted ? 1 : 0;
             return wanted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// A machine that had the file beforehand is asked to serve it. {@link #add} or {@link #withdraw} must follow.
+    void expectHolder() {
+        changing(() -> coming++);
+    }
+
+    /// Whether the next copy would have to be sent from here, although machines may reach each other.
+    boolean lacksSource() {
+        lock.lock();
+        try {
+            return neighbours.isEmpty() && moving + coming == 0 && !isHopeless();
         } finally {
             lock.unlock();
         }

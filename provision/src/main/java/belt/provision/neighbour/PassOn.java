@@ -3,6 +3,7 @@ package belt.provision.neighbour;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 
 /// The program that passes a node bundle on. It runs on a machine, with the Java of the bundle itself, and gets there as
 /// this one class file: so it uses only `java.base` and has no nested classes. It sends a file to every connection whose
@@ -24,7 +26,7 @@ final class PassOn {
 
     private PassOn() {}
 
-    /// @param args the port, and the file's path. The token is the first line of the standard input.
+    /// @param args the port, the file's path, and the seconds to wait for the port. The token is the first line of the standard input.
     public static void main(String[] args) throws IOException {
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         String token = input.readLine();
@@ -33,10 +35,25 @@ final class PassOn {
         }
         try (var file = FileChannel.open(Path.of(args[1]));
                 var server = ServerSocketChannel.open()) {
-            server.bind(new InetSocketAddress(Integer.parseInt(args[0])));
+            bind(server, Integer.parseInt(args[0]), Integer.parseInt(args[2]));
             Thread.ofPlatform().daemon().start(() -> endWith(input));
             System.out.println("listens");
             serve(server.socket(), file, token.getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+
+    /// After a first boot, beltd uses the port for an hour. The port is free while an upgrade restarts beltd.
+    private static void bind(ServerSocketChannel server, int port, int seconds) throws IOException {
+        for (int left = seconds * 10; ; left--) {
+            try {
+                server.bind(new InetSocketAddress(port));
+                return;
+            } catch (BindException e) {
+                if (left == 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(100_000_000);
+            }
         }
     }
 

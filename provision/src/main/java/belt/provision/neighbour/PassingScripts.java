@@ -1,5 +1,6 @@
 package belt.provision.neighbour;
 
+import belt.core.Words;
 import belt.core.shell.ShellScript;
 import belt.provision.step.NodeBundle;
 import belt.provision.system.NodePaths;
@@ -10,6 +11,16 @@ final class PassingScripts {
     static final int PORT = 7946;
 
     private PassingScripts() {}
+
+    /// The archive that a machine serves.
+    enum Source {
+        /// The one that it has just received.
+        INCOMING,
+        /// The same, and the machine keeps it until it gets another bundle.
+        KEEP,
+        /// One that it has kept.
+        KEPT
+    }
 
     /// The first line of its input is the neighbour's address, the second the token: a process list shows neither. It
     /// prints the size of what has arrived, and gives up after five seconds without a byte. Alpine has `nc`, all others
@@ -23,8 +34,10 @@ final class PassingScripts {
     }
 
     /// The archive is opened before it is unpacked and removed; its Java exists only after that.
-    static String serve(NodeBundle bundle) {
+    static String serve(NodeBundle bundle, Source source) {
         return ShellScript.load(PassingScripts.class, "serve-bundle.sh")
+                .with("source", Words.lower(source))
+                .with("kept", NodePaths.KEPT_ARCHIVE + bundle.sha256())
                 .with("archive", NodePaths.incoming(bundle.version()))
                 .with("installed", NodePaths.BUNDLES + "/" + bundle.version())
                 .with("port", PORT)

@@ -7,8 +7,8 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteProcess;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.LineTail;
-import belt.provision.step.NodeBundle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ final class Station implements AutoCloseable {
     private boolean listening;
     private boolean over;
 
-    private Station(Neighbours neighbours, SshSession session, String address, NodeBundle bundle)
+    private Station(Neighbours neighbours, SshSession session, String address, String script)
             throws InterruptedException {
         this.neighbours = neighbours;
         this.session = session;
@@ -41,7 +41,7 @@ final class Station implements AutoCloseable {
         var lines = new LineTail(3, this::hear);
         this.process =
                 session.start(
-                        RemoteCommand.of(PassingScripts.serve(bundle))
+                        RemoteCommand.of(script)
                                 .root()
                                 .within(TIMEOUT)
                                 .reading(new HeldOpen(program() + "\n" + neighbour.token() + "\n"))
@@ -49,21 +49,21 @@ final class Station implements AutoCloseable {
         Thread.ofVirtual().name("station-", 0).start(() -> attend(lines));
     }
 
-    /// Starts to pass on the archive that a machine has just received.
+    /// Starts to pass on an archive that a machine has.
     ///
     /// @param address where the other machines reach it
     /// @param neighbours learns of it when it is ready, and when it is over
     /// @throws BeltException if the machine cannot do that
     static Station open(
             SshClient client,
-            SshSession receiver,
+            SshTarget machine,
             String address,
-            NodeBundle bundle,
+            String script,
             Neighbours neighbours)
             throws InterruptedException {
-        SshSession own = client.connect(receiver.target());
+        SshSession own = client.connect(machine);
         try {
-            var station = new Station(neighbours, own, address, bundle);
+            var station = new Station(neighbours, own, address, script);
             station.awaitOpen();
             return station;
         } catch (BeltException | InterruptedException e) {
@@ -74,6 +74,10 @@ final class Station implements AutoCloseable {
 
     private void awaitOpen() throws InterruptedException {
         opened.await(OPENING.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    synchronized boolean isOver() {
+        return over;
     }
 
     private static String program() {

@@ -33,4 +33,10 @@ final class SessionSettings {
         session.setServerAliveCountMax(2);
         session.setDaemonThread(true);
     }
+
+    /// Only the variant that starts after the login, with the JDK's zlib.
+    static void compress(Session session) {
+        session.setConfig("zlib@openssh.com", "com.jcraft.jsch.juz.Compression");
+        session.setConfig("compression.c2s", "zlib@openssh.com,none");
+    }
 }

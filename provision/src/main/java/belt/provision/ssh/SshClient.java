@@ -79,9 +79,10 @@ public final class SshClient {
     private final Logins logins;
     private final KeyPassphrases passphrases;
     private final SudoPasswords sudoPasswords;
+    private final boolean compresses;
     private final JSch jsch = new JSch();
     private final JumpHosts jumpHosts = new JumpHosts(this::connectThroughJumps);
-    private final Map<List<SshIdentity>, Identities> read = new ConcurrentHashMap<>();
+    private final Map<List<SshIdentity>, Identities> read;
 
     /// The same keys for all targets; none with a passphrase.
     ///
@@ -109,6 +110,22 @@ public final class SshClient {
         this.logins = logins;
         this.passphrases = passphrases;
         this.sudoPasswords = sudoPasswords;
+        this.read = new ConcurrentHashMap<>();
+        this.compresses = false;
+    }
+
+    private SshClient(SshClient plain) {
+        this.settings = plain.settings;
+        this.logins = plain.logins;
+        this.passphrases = plain.passphrases;
+        this.sudoPasswords = plain.sudoPasswords;
+        this.read = plain.read;
+        this.compresses = true;
+    }
+
+    /// A client that compresses what it sends, if the server allows it. For work that sends scripts to many machines, and few large files.
+    public SshClient compressing() {
+        return new SshClient(this);
     }
 
     private Identities identities(List<SshIdentity> wanted) {
@@ -380,6 +397,9 @@ public final class SshClient {
                 session.setProxy(new JumpProxy(jump.session().jsch(), connectProgress));
             }
             SessionSettings.apply(session, offered.isOne());
+            if (compresses) {
+                SessionSettings.compress(session);
+            }
             return session;
         } catch (JSchException e) {
             throw new BeltException.Bug("cannot prepare a session to " + target.describe(), e);

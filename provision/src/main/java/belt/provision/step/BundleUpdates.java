@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
@@ -22,7 +23,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,6 +32,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -46,7 +50,9 @@ public final class BundleUpdates implements AutoCloseable {
     private static final String CLASS_CACHE = "lib/beltd.aot";
 
     private static final Logger LOG = LoggerFactory.getLogger(BundleUpdates.class);
-    private static final String PLAIN = "[A-Za-z0-9._+/@$-]+";
+    private static final Predicate<String> PLAIN =
+            Pattern.compile("[A-Za-z0-9._+/@$-]+").asMatchPredicate();
+    private static final Pattern SEPARATOR = Pattern.compile(" [ *]\\./");
 
     private final Map<String, List<Part>> contents = new ConcurrentHashMap<>();
     private final Map<String, NodeBundle> archives = new ConcurrentHashMap<>();
@@ -54,16 +60,16 @@ public final class BundleUpdates implements AutoCloseable {
 
     private record Part(TarEntry entry, String sha256) {}
 
-    /// @param archive the files that a machine lacks
-    /// @param copies a line for each other file: time, mode, path below `/opt/belt`, path in the bundle. A
-    ///     jar's line may continue with its digest and its ranges, `START:LENGTH` from 1 on: of the former jar, or with
-    ///     `+` in front of the archive's file `PATH.added`
-    record Update(NodeBundle archive, String copies) {}
+    /// A file in the archive with a line for each file that is left out: time, mode, path below `/opt/belt`, path in the bundle. A
+    /// jar's line may continue with its digest and its ranges, `START:LENGTH` from 1 on: of the former jar, or with
+    /// `+` in front of the archive's file `PATH.added`.
+    private static final String COPIES = ".copies";
 
     /// Compares a bundle with a version that a machine has.
     ///
     /// @return empty if the whole bundle must be sent
-    Optional<Update> find(SshSession session, Step.InstallBundle step) throws InterruptedException {
+    Optional<NodeBundle> find(SshSession session, Step.InstallBundle step)
+            throws InterruptedException {
         Map<String, String> there = files(session, step.base());
         if (there.isEmpty()) {
             return Optional.empty();
@@ -78,7 +84,7 @@ public final class BundleUpdates implements AutoCloseable {
         }
     }
 
-    /// Digest → path.
+    /// Digest → path. The order of the listing has no effect, so equal machines get the same archive.
     private static Map<String, String> files(SshSession session, String base)
             throws InterruptedException {
         ExecResult result =
@@ -89,18 +95,22 @@ public final class BundleUpdates implements AutoCloseable {
                                                 + " && find . -type f -exec sha256sum {} +")
                                 .root()
                                 .to("compare its node bundle"));
-        var files = new HashMap<String, String>();
+        var files = new TreeMap<String, String>();
         if (result.ok()) {
             result.stdout()
                     .lines()
-                    .map(line -> line.split(" [ *]\\./", 2))
-                    .filter(words -> words.length == 2 && words[1].matches(PLAIN))
-                    .forEach(words -> files.put(words[0], base + "/" + words[1]));
+                    .map(line -> SEPARATOR.split(line, 2))
+                    .filter(words -> words.length == 2 && PLAIN.test(words[1]))
+                    .forEach(words ->
+                            files.merge(
+                                    words[0],
+                                    base + "/" + words[1],
+                                    BinaryOperator.minBy(Comparator.<String>naturalOrder())));
         }
         return files;
     }
 
-    private Update update(
+    private NodeBundle update(
             SshSession session,
             Step.InstallBundle step,
             List<Part> parts,
@@ -114,7 +124,7 @@ public final class BundleUpdates implements AutoCloseable {
             if (!ownRuntime && part.entry().path().startsWith("runtime/")) {
                 continue;
             }
-            if (from == null || !part.entry().path().matches(PLAIN)) {
+            if (from == null || !PLAIN.test(part.entry().path())) {
                 missing.add(part);
             } else {
                 copies.append(line(part, from)).append('\n');
@@ -128,7 +138,7 @@ public final class BundleUpdates implements AutoCloseable {
         for (Part part : missing) {
             String path = part.entry().path();
             JarDeltas.Patch patch =
-                    path.matches(PLAIN)
+                    PLAIN.test(path)
                             ? jars.find(session, step.bundle(), path, there).orElse(null)
                             : null;
             key.append('\n').append(path);
@@ -140,6 +150,8 @@ public final class BundleUpdates implements AutoCloseable {
                 copies.append(line(part, patch)).append('\n');
             }
         }
+        added.put(COPIES, copies.toString().getBytes(StandardCharsets.UTF_8));
+        key.append(copies);
         NodeBundle archive =
                 archives.computeIfAbsent(key.toString(), _ -> write(step.bundle(), whole, added));
         LOG.debug(
@@ -148,7 +160,7 @@ public final class BundleUpdates implements AutoCloseable {
                 missing.size(),
                 parts.size(),
                 Files.size(archive.archive()));
-        return new Update(archive, copies.toString());
+        return archive;
     }
 
     private static String line(Part part, String from) {

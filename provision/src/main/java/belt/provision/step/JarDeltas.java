@@ -41,8 +41,11 @@ final class JarDeltas {
             SshSession session, NodeBundle bundle, String path, Map<String, String> there)
             throws IOException, InterruptedException {
         Optional<String> name = name(path);
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
         for (var file : there.entrySet()) {
-            if (name.isEmpty() || !name.equals(name(file.getValue()))) {
+            if (!file.getValue().contains(name.get()) || !name.equals(name(file.getValue()))) {
                 continue;
             }
             String key = bundle.sha256() + path + file.getKey();

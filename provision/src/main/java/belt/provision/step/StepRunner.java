@@ -10,7 +10,6 @@ import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Upload;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.system.NodePaths;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -248,31 +247,28 @@ public final class StepRunner {
 
     private void installBundle(SshSession session, Step.InstallBundle step, Reporter reporter)
             throws InterruptedException {
-        Optional<BundleUpdates.Update> update =
+        Optional<NodeBundle> update =
                 updates.isEmpty() || step.base().isEmpty()
                         ? Optional.empty()
                         : updates.get().find(session, step);
-        NodeBundle sent = update.map(BundleUpdates.Update::archive).orElse(step.bundle());
+        NodeBundle sent = update.orElse(step.bundle());
         String archive = NodePaths.incoming(sent.version());
         script(
                 session,
                 step,
-                "mkdir -p /opt/belt && chmod 755 /opt/belt",
+                "mkdir -p /opt/belt && chmod 755 /opt/belt && rm -f "
+                        + NodePaths.KEPT_ARCHIVE
+                        + "*",
                 DEFAULT_TIMEOUT,
                 reporter);
         carrier.bring(session, sent, archive, reporter.bytes(size(sent.archive())));
-        var copies =
-                new ByteArrayInputStream(
-                        update.map(BundleUpdates.Update::copies)
-                                .orElse("")
-                                .getBytes(StandardCharsets.UTF_8));
+
         var tail = new LineTail(TAIL, reporter::progress);
         ExecResult result =
                 session.run(
                         RemoteCommand.of(StepScripts.unpack(step, archive))
                                 .root()
                                 .to(step.summary())
-                                .reading(copies)
                                 .writing(tail, tail));
         check(session, step, result, tail.lines());
     }

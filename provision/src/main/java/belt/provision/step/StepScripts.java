@@ -64,7 +64,6 @@ public final class StepScripts {
         return "mkdir -p " + p + " && chown 0:0 " + p + " && chmod " + mode(step.mode()) + " " + p;
     }
 
-    /// Its input has a line for each file that is copied from an installed version: {@link BundleUpdates.Update}.
     static String unpack(Step.InstallBundle step, String archive) {
         return ShellScript.load(StepScripts.class, "unpack-bundle.sh")
                 .with("version", step.bundle().version())

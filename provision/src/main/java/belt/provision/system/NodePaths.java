@@ -6,6 +6,13 @@ import java.util.List;
 public final class NodePaths {
     public static final String BUNDLES = "/opt/belt";
     public static final String CURRENT = "/opt/belt/current";
+
+    /// The build that another build of the same version has replaced, until the new one has started.
+    public static final String REPLACED = "/opt/belt/.replaced";
+
+    /// Followed by a digest: an archive that the machine keeps for the other machines of its site.
+    public static final String KEPT_ARCHIVE = "/opt/belt/.kept-";
+
     public static final String BELTD = "/opt/belt/current/bin/beltd";
     public static final String CONFIG_DIR = "/etc/belt";
     public static final String CONFIG = "/etc/belt/beltd.yaml";

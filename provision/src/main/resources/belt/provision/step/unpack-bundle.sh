@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs a node bundle. Standard input lists the files to copy or patch from an installed version.
+# Installs a node bundle. The archive's file .copies lists the files to copy or patch from an installed version.
 : "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
 set -e
 cd /opt/belt
@@ -7,6 +7,7 @@ rm -rf ".new-$version" ".old-$version"
 trap 'rm -rf ".new-$version" "$archive"' EXIT # also on a full disk
 mkdir -m 755 ".new-$version"
 tar -xzf "$archive" -C ".new-$version" --no-same-owner
+touch ".new-$version/.copies"
 while read -r time mode from to digest ranges; do
     if [ -z "$digest" ]; then
         cp "$from" ".new-$version/$to"
@@ -21,13 +22,18 @@ while read -r time mode from to digest ranges; do
     fi
     chmod "$mode" ".new-$version/$to"
     touch -d "@$time" ".new-$version/$to" # the class cache compares it
-done
+done <".new-$version/.copies"
+rm ".new-$version/.copies"
 if [ ! -x ".new-$version/bin/beltd" ]; then
     echo "the archive has no bin/beltd" >&2
     exit 1
 fi
 [ -z "$runtime" ] || { rm -rf ".new-$version/runtime" && ln -s "$runtime" ".new-$version/runtime"; }
 echo "$sha256" >".new-$version/.sha256"
+# An existing .replaced is the last build that is known to start.
+if [ "$(readlink current)" = "$version" ] && [ -e "$version" ] && [ ! -e .replaced ]; then
+    mv "$version" .replaced
+fi
 [ ! -e "$version" ] || mv "$version" ".old-$version"
 mv ".new-$version" "$version"
 rm -rf ".old-$version" "$archive.part" # what a broken transfer leaves

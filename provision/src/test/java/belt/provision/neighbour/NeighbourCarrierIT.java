@@ -63,6 +63,15 @@ class NeighbourCarrierIT {
             assertThat(said(client, first, "grep -l [P]assOn /proc/[0-9]*/cmdline")).isEmpty();
             assertThat(said(client, second, "ls -A /opt/belt")).isEqualTo("1.0\n");
 
+            try (var carrier = NeighbourCarrier.keeping(client, 3, 3, List.of())) {
+                install(client.compressing(), second, new StepRunner(carrier), bundle, "");
+            }
+            var holders = List.of(LocalMachines.target(apart), LocalMachines.target(second));
+            try (var later = NeighbourCarrier.keeping(client, 3, 3, holders)) {
+                install(client, first, new StepRunner(later), bundle, "");
+                assertThat(later.passedOn()).as("from the kept archive").isEqualTo(1);
+            }
+
             upgrades(client, apart);
         }
     }

@@ -12,6 +12,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.NameRanges;
 import belt.core.Words;
 import belt.model.Availability;
 import belt.operations.Progress;
@@ -22,12 +23,14 @@ import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizePlan;
+import belt.operations.membership.tracking.UpgradeLock;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.ReservedMount;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.FailLimit;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
@@ -35,6 +38,7 @@ import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// `belt upgrade`, and its two halves under their older names.
@@ -48,6 +52,8 @@ final class Upgrade implements Command {
         NODES
     }
 
+    private static final FailLimit DEFAULT_BATCH = new FailLimit(1, true);
+
     private final Opt<Boolean> engine =
             Opt.flag("--engine")
                     .help("also upgrade Docker Engine from the machine's package repositories");
@@ -55,10 +61,10 @@ final class Upgrade implements Command {
             Opt.flag("--system")
                     .help("upgrade all packages, and reboot if a new kernel requires it");
     private final Opt<Boolean> reboot = Opt.flag("--reboot").help("always reboot");
-    private final Opt<Integer> batch =
-            Opt.of("--batch", "N", Upgrade::batchSize)
-                    .orElse(1)
-                    .help("number of workers to drain at a time (default 1)");
+    private final Opt<FailLimit> batch =
+            Opt.of("--batch", "N|P%", Upgrade::batchSize)
+                    .orElse(DEFAULT_BATCH)
+                    .help("maximum number of workers to drain at a time (default 1%, at least 1)");
     private final Opt<String> size = Opt.text("--size", "SIZE").help("also resize the managers");
     private final Opt<String> version =
             Opt.text("--version", "V")
@@ -70,12 +76,13 @@ final class Upgrade implements Command {
         this.spelling = spelling;
     }
 
-    private static int batchSize(String text) {
-        if (!text.matches("0*[1-9]\\d{0,5}")) {
+    private static FailLimit batchSize(String text) {
+        FailLimit size = FailLimit.parse(text);
+        if (size.amount() == 0) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "invalid batch size '" + text + "'");
         }
-        return Integer.parseInt(text);
+        return size;
     }
 
     @Override
@@ -101,16 +108,16 @@ final class Upgrade implements Command {
                                     Globals.MAX_FAIL)
                             .example("belt upgrade", "upgrade beltd on all nodes, managers first")
                             .example(
-                                    "belt upgrade --system --batch 5",
-                                    "upgrade all packages, five workers at a time")
+                                    "belt upgrade --system --batch 5%",
+                                    "upgrade all packages, up to 5% of the workers at a time")
                             .example(
                                     "belt upgrade --reboot 'w[1:3]' --plan",
                                     "preview an upgrade with a reboot")
                             .note(
                                     "Upgrading beltd does not restart containers. If there are three or"
                                             + " more managers, each one is demoted, upgraded and promoted in turn, with the leader last. If there are only one or"
-                                            + " two managers, they are upgraded in place. Before a package upgrade or reboot, belt drains the node. The next batch"
-                                            + " starts only when the node is ready again. If the upgrade is"
+                                            + " two managers, they are upgraded in place. Before a package upgrade or reboot, belt drains the node. Workers are"
+                                            + " upgraded in growing waves, starting with one. The first failure stops the upgrade, and nodes that are down are skipped. If the upgrade is"
                                             + " interrupted, run the same command from any operator's computer to resume.");
             case MANAGERS ->
                     Spec.of(
@@ -160,24 +167,46 @@ final class Upgrade implements Command {
                                                 call.invocation().environment(), call.get(version)))
                         : call.invocation();
         ClusterContext clusterContext = ClusterContext.of(invocation, call.cluster());
-        return LockedRun.toPlan(call, clusterContext, call.spec().name())
-                .continuedBy(again(call))
-                .get(() -> upgrade(call, clusterContext));
+        LockedRun clusterLock = LockedRun.toPlan(call, clusterContext, call.spec().name());
+        try (var _ = call.planning() ? null : call.interrupts().during(again(call));
+                UpgradeLock lock =
+                        new MembershipWiring(clusterContext)
+                                .upgradeLock(
+                                        LockedRun.toPlan(call, clusterContext, call.spec().name())
+                                                .deliveringKeys(),
+                                        again(call),
+                                        call.interrupts()::cancelled)) {
+            return upgrade(
+                    call,
+                    clusterContext,
+                    lock,
+                    clusterLock.get(
+                            () -> new WorkspaceWiring(clusterContext).listing().refreshed(false)));
+        }
     }
 
-    private int upgrade(Call call, ClusterContext clusterContext) throws InterruptedException {
-        List<Machine> all = new WorkspaceWiring(clusterContext).listing().refreshed(false);
+    private int upgrade(
+            Call call, ClusterContext clusterContext, UpgradeLock lock, List<Machine> all)
+            throws InterruptedException {
         List<Machine> named =
                 call.arguments().isEmpty()
                         ? List.of()
                         : new AccessWiring(clusterContext).selection().among(call.arguments(), all);
+        if (!call.planning()) {
+            lock.awaitTurn(clusterContext.limits().timeout());
+        }
         List<NodeSummary> nodes =
                 new AccessWiring(clusterContext).apis().manager().client().nodes().list();
         // a saved plan was made from the package lists that the machines already have
         boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
         var membership = new MembershipWiring(clusterContext);
-        var planner = membership.upgradePlanner(nodes, scope, call.get(batch));
+        var planner =
+                membership.upgradePlanner(
+                        nodes,
+                        scope,
+                        call.get(batch),
+                        scope.reboot() ? lock.readFinished() : Set.of());
         UpgradePlan plan =
                 switch (spelling) {
                     case CLUSTER -> planner.cluster(named, all);
@@ -192,7 +221,19 @@ final class Upgrade implements Command {
         return execution
                 .checking(plan.managers()::requireQuorum)
                 .checking(() -> ReservedMount.requireNone(plan.reservedMounts()))
-                .showing(call.out()::applied)
+                .checking(() -> call.out().byRange(plan.planned(), false))
+                .guarded(() ->
+                        plan.inPlace()
+                                .skipped()
+                                .forEach((cause, names) ->
+                                        call.out()
+                                                .say(
+                                                        (call.planning()
+                                                                        ? "cannot check "
+                                                                        : "skipping ")
+                                                                + NameRanges.summarize(names)
+                                                                + ": "
+                                                                + cause)))
                 .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
                 .checking(() ->
                         new MachinesWiring(clusterContext)
@@ -205,12 +246,12 @@ final class Upgrade implements Command {
                 .checking(() -> confirm(call, clusterContext.cluster().name(), plan))
                 .run(() -> {
                     try (Progress shown = call.progress(call.spec().name())) {
-                        new MembershipWiring(clusterContext)
-                                .operationRecorder(again, call.interrupts()::cancelled)
-                                .run(
-                                        shown,
-                                        progress ->
-                                                membership.upgradeRun(progress, again).run(plan));
+                        lock.runRecorded(
+                                shown,
+                                progress ->
+                                        membership
+                                                .upgradeRun(progress, again, lock, plan)
+                                                .run(plan));
                     }
                     if (!drained(nodes, named).isEmpty()) {
                         remindOfDrained(
@@ -250,6 +291,9 @@ final class Upgrade implements Command {
     }
 
     private void confirm(Call call, String cluster, UpgradePlan plan) {
+        if (plan.size() == 0) {
+            return;
+        }
         long stopped = plan.managers().stopped();
         String question =
                 "Upgrade "
@@ -277,9 +321,10 @@ final class Upgrade implements Command {
             Stream.of(engine, system, reboot)
                     .filter(call::has)
                     .forEach(flag -> words.add(flag.longName()));
-            if (spelling == Spelling.NODES || call.get(batch) > 1) {
-                words.add("--batch " + call.get(batch));
+            if (!call.get(batch).equals(DEFAULT_BATCH)) {
+                words.add("--batch " + call.get(batch).text());
             }
+            call.find(Globals.MAX_FAIL).ifPresent(limit -> words.add("--max-fail " + limit.text()));
         }
         call.find(version).ifPresent(text -> words.add("--version " + text));
         return call.again(words.toArray(String[]::new));

@@ -11,11 +11,23 @@ import java.util.Locale;
 /// @param who the operator, such as `ada@laptop`
 /// @param command the command that resumes the operation
 /// @param seen when the command last reported its progress
+/// @param finished a name pattern of the nodes that a resumed command skips, for work that leaves no trace on a node; may be empty
 public record OperationRecord(
-        State state, String who, String command, Instant began, Instant seen, String progress) {
+        State state,
+        String who,
+        String command,
+        Instant began,
+        Instant seen,
+        String progress,
+        String finished) {
     public static final ResourceType<OperationRecord> KIND =
             new ResourceType<>(
                     "operation", OperationRecord.class, ResourceAccess.of(Level.READ, Level.ADMIN));
+
+    public OperationRecord(
+            State state, String who, String command, Instant began, Instant seen, String progress) {
+        this(state, who, command, began, seen, progress, "");
+    }
 
     public enum State {
         RUNNING,
@@ -38,6 +50,6 @@ public record OperationRecord(
     }
 
     public OperationRecord withState(State other) {
-        return new OperationRecord(other, who, command, began, seen, progress);
+        return new OperationRecord(other, who, command, began, seen, progress, finished);
     }
 }

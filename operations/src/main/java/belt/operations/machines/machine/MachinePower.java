@@ -62,6 +62,19 @@ public final class MachinePower {
         return start(OutcomeSummary.values(stopped));
     }
 
+    /// Asks providers with {@link Capability#RESTART} to restart running machines, for a caller that detects the new boot itself. It neither
+    /// polls the provider nor changes the inventory, and so needs no lock.
+    public List<Outcome<Machine>> requestRestart(Collection<Machine> machines)
+            throws InterruptedException {
+        var outcomes = new ArrayList<Outcome<Machine>>();
+        for (var group : byProvider(machines).entrySet()) {
+            try (MachineProvider provider = providers.open(group.getKey(), progress)) {
+                outcomes.addAll(provider.restart(group.getValue()));
+            }
+        }
+        return outcomes;
+    }
+
     /// Stops machines as if their power was cut.
     public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
         return perProvider(

@@ -91,7 +91,8 @@ public final class ManagerNews {
         try {
             Apis.Reached manager = apis.manager();
             if (!manager.standing().leaderless()) {
-                return ManagerPlace.of(cluster, manager.client().nodes().list());
+                return ManagerPlace.of(
+                        cluster, manager.client().nodes().list(Map.of("role", List.of("manager"))));
             }
         } catch (BeltException e) {
             out.detail("the cluster is not responding: " + e.getMessage());

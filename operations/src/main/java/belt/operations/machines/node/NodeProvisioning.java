@@ -27,6 +27,7 @@ import belt.provision.WantedNetwork;
 import belt.provision.image.HelloImage;
 import belt.provision.image.ImageArchive;
 import belt.provision.image.NodeImage;
+import belt.provision.neighbour.SiteCarriers;
 import belt.provision.step.Plan;
 import belt.provision.step.StepEvent;
 import belt.provision.system.SystemRelease;
@@ -66,6 +67,7 @@ public final class NodeProvisioning {
     private Map<String, SystemRelease> systems = Map.of();
     private Function<String, EngineOptions> engineOptions = _ -> EngineOptions.NONE;
     private StageLog log = StageLog.none();
+    private Optional<SiteCarriers> carriers = Optional.empty();
 
     public NodeProvisioning(
             ClusterState cluster,
@@ -163,6 +165,21 @@ public final class NodeProvisioning {
         return changed;
     }
 
+    /// Opens the carriers for an upgrade of any of these machines. The caller closes them.
+    public SiteCarriers openCarriers(List<Machine> machines, List<SiteCarriers.Holder> holders) {
+        ClusterSites sites = ClusterSites.of(cluster);
+        var siteOf = new HashMap<String, String>();
+        machines.forEach(each -> siteOf.put(each.name(), sites.network(each).site()));
+        return SiteCarriers.forUpgrade(ssh.client(machines), siteOf, limits.parallel(), holders);
+    }
+
+    /// Distributes bundles through carriers that outlast a call.
+    public NodeProvisioning through(SiteCarriers shared) {
+        NodeProvisioning changed = copy();
+        changed.carriers = Optional.of(shared);
+        return changed;
+    }
+
     private NodeProvisioning copy() {
         var copy =
                 new NodeProvisioning(
@@ -184,6 +201,7 @@ public final class NodeProvisioning {
         copy.systems = systems;
         copy.engineOptions = engineOptions;
         copy.log = log;
+        copy.carriers = carriers;
         return copy;
     }
 
@@ -191,6 +209,12 @@ public final class NodeProvisioning {
     ///
     /// @return one outcome a machine
     public List<Outcome<Plan>> pending(Collection<Machine> machines) throws InterruptedException {
+        return pending(machines, plan -> plan);
+    }
+
+    /// The same, keeping only a summary of each plan.
+    public <T> List<Outcome<T>> pending(Collection<Machine> machines, Function<Plan, T> summary)
+            throws InterruptedException {
         OperatorCa ca = certificates.operatorCa();
         var requests = new ArrayList<NodeProvisioner.NodeRequest>();
         int nodes = cluster.inventory().machines().size();
@@ -208,7 +232,9 @@ public final class NodeProvisioning {
                                             machine, network, facts, ca, freshCertificates));
             requests.add(new NodeProvisioner.NodeRequest(ClusterSsh.target(machine), spec));
         }
-        return provisioner.get().plans(ssh.reader(machines), requests, limits.parallel());
+        return provisioner
+                .get()
+                .plans(ssh.reader(machines).compressing(), requests, limits.parallel(), summary);
     }
 
     /// @return one outcome a machine
@@ -244,7 +270,18 @@ public final class NodeProvisioning {
         var byName = new HashMap<String, Machine>();
         machines.forEach(machine -> byName.put(machine.name(), machine));
         List<Outcome<NodeProvisioner.Provisioned>> outcomes =
-                provisioner.get().provision(ssh.client(machines), specs, limits, listener(byName));
+                carriers.isPresent()
+                        ? provisioner
+                                .get()
+                                .provision(
+                                        ssh.client(machines).compressing(),
+                                        carriers.get(),
+                                        specs,
+                                        limits,
+                                        listener(byName))
+                        : provisioner
+                                .get()
+                                .provision(ssh.client(machines), specs, limits, listener(byName));
         managerNews.after(outcomes);
         return outcomes;
     }

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 
 /// Waits until the tasks of drained nodes have stopped and their replacements run.
 public final class DrainWaiter {
     private static final Duration INTERVAL = Duration.ofMillis(300);
+    private static final int IDS_PER_REQUEST = 50;
 
     private final Apis apis;
     private final InstantSource clock;
@@ -78,8 +80,10 @@ public final class DrainWaiter {
                 .withRemedy("belt service ls");
     }
 
-    static List<TaskGroup> runningOn(ClusterClient client, Set<String> ids) {
-        return client.tasks().groups(Map.of("node", List.copyOf(ids))).stream()
+    public static List<TaskGroup> runningOn(ClusterClient client, Set<String> ids) {
+        return ids.stream()
+                .gather(Gatherers.windowFixed(IDS_PER_REQUEST))
+                .flatMap(some -> client.tasks().groups(Map.of("node", some)).stream())
                 .filter(group -> group.key().running())
                 .toList();
     }

@@ -6,6 +6,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.core.BeltException;
+import belt.core.Fanout;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
@@ -16,10 +17,12 @@ import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.ServiceProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +34,8 @@ import java.util.stream.Collectors;
 /// Moves tasks off nodes before their machines are interrupted, and waits until as many run elsewhere. Each
 /// node records its former availability, so that any operator can finish what was interrupted.
 public final class Evacuation {
+
+    private static final int MAX_REQUESTS = 16;
 
     private final Apis apis;
     private final NodeChanges nodeChanges;
@@ -93,10 +98,8 @@ public final class Evacuation {
         ClusterClient client = apis.manager().client();
         Map<String, Long> before = running(client, ids);
 
-        for (NodeSummary node : nodes) {
-            client.nodes().change(node.id(), Evacuation::drained);
-        }
         try {
+            nodeChanges.changeAll(nodes, Evacuation::drained);
             waiter.await(ids, before);
         } catch (BeltException | InterruptedException e) {
             end(apis, nodes);
@@ -173,7 +176,28 @@ public final class Evacuation {
 
     /// Gives the nodes their availability back.
     public static void end(Apis apis, List<NodeSummary> nodes) throws InterruptedException {
-        for (NodeSummary node : nodes) {
+        var left = new ArrayList<>(nodes);
+        if (nodes.size() > 1) {
+            // Unlike NodeChanges, this also works after Ctrl-C. Failures are retried below.
+            ClusterClient client = apis.manager().client();
+            List<Fanout.Job<NodeSummary>> jobs =
+                    nodes.stream()
+                            .map(node ->
+                                    new Fanout.Job<>(
+                                            node.id(),
+                                            () ->
+                                                    client.nodes()
+                                                            .change(
+                                                                    node.id(),
+                                                                    Evacuation::restored)))
+                            .toList();
+            Set<String> done =
+                    OutcomeSummary.values(new Fanout(MAX_REQUESTS).run(jobs)).stream()
+                            .map(NodeSummary::id)
+                            .collect(Collectors.toSet());
+            left.removeIf(node -> done.contains(node.id()));
+        }
+        for (NodeSummary node : left) {
             apis.changeThroughElections(
                     "the availability of " + node.hostname() + " is restored",
                     changes -> changes.nodes().change(node.id(), Evacuation::restored));

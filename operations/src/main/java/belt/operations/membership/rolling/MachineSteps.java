@@ -10,6 +10,7 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -133,7 +134,12 @@ public final class MachineSteps {
     }
 
     private List<Machine> latest(List<Machine> machines) {
-        return machines.stream().map(cluster.inventory()::latest).toList();
+        if (machines.isEmpty()) {
+            return machines;
+        }
+        var byName = new HashMap<String, Machine>();
+        cluster.inventory().machines().forEach(each -> byName.put(each.name(), each));
+        return machines.stream().map(each -> byName.getOrDefault(each.name(), each)).toList();
     }
 
     /// Shows the end of those that have not failed.

@@ -10,6 +10,7 @@ import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Limits;
+import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.Machine;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Reboots machines: through their provider, or over SSH where that cannot, as with servers of `generic`.
 public final class Reboots {
@@ -33,6 +35,7 @@ public final class Reboots {
     private final ClusterSsh ssh;
     private final Limits limits;
     private final StopRequest stop;
+    private final Exclusive lock;
 
     public Reboots(
             ClusterState cluster,
@@ -40,7 +43,9 @@ public final class Reboots {
             MachinePower power,
             ClusterSsh ssh,
             Limits limits,
-            StopRequest stop) {
+            StopRequest stop,
+            Exclusive lock) {
+        this.lock = lock;
         this.cluster = cluster;
         this.providers = providers;
         this.power = power;
@@ -73,12 +78,29 @@ public final class Reboots {
     List<Outcome<Machine>> throughProvider(List<Machine> machines) throws InterruptedException {
         List<Machine> watched = machines.stream().filter(this::isRunningCloudNode).toList();
         if (watched.isEmpty()) {
-            return power.restart(machines);
+            return lock.get(() -> power.restart(machines));
         }
         SshClient client = ssh.client(watched);
         Map<String, String> boots = readBoots(client, watched);
+        Map<String, Machine> observed =
+                watched.stream()
+                        .filter(each ->
+                                !boots.getOrDefault(each.name(), "").isEmpty()
+                                        && providers.type(each.provider()).can(Capability.RESTART))
+                        .collect(Collectors.toMap(Machine::name, each -> each));
+        var restarts = new ArrayList<>(power.requestRestart(observed.values()));
+        // the provider may return a transitional state
+        restarts.replaceAll(each ->
+                each instanceof Outcome.Done<Machine>(var name, var returned)
+                        ? new Outcome.Done<>(name, observed.getOrDefault(name, returned))
+                        : each);
+        List<Machine> others =
+                machines.stream().filter(each -> !observed.containsKey(each.name())).toList();
+        if (!others.isEmpty()) {
+            restarts.addAll(lock.get(() -> power.restart(others)));
+        }
         List<Fanout.Job<Machine>> jobs =
-                power.restart(machines).stream()
+                restarts.stream()
                         .map(outcome ->
                                 new Fanout.Job<>(
                                         outcome.node(), () -> awaitBoot(client, outcome, boots)))

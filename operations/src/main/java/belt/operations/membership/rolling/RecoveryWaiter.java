@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.RandomId;
 import belt.core.StopRequest;
@@ -13,6 +14,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -38,6 +40,7 @@ public final class RecoveryWaiter {
     }
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_REQUESTS = 16;
 
     private final Apis apis;
     private final NodeProvisioning provisioning;
@@ -93,6 +96,7 @@ public final class RecoveryWaiter {
         Map<String, BeltException> failed = asNodes(machines);
         var waiting = new HashSet<String>();
         var reasons = new HashMap<String, String>();
+        var workers = new HashSet<String>();
         machines.stream()
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
@@ -100,12 +104,14 @@ public final class RecoveryWaiter {
         Deadline deadline = Deadline.in(timeout);
         while (!waiting.isEmpty() && !deadline.passed()) {
             stop.check();
-            waiting.removeAll(ready(reasons));
+            waiting.removeAll(ready(List.copyOf(waiting), reasons, workers));
             if (!waiting.isEmpty()) {
                 Set<String> locked =
                         locked(
                                 machines.stream()
-                                        .filter(each -> waiting.contains(each.name()))
+                                        .filter(each ->
+                                                waiting.contains(each.name())
+                                                        && !workers.contains(each.name()))
                                         .toList());
                 waiting.forEach(name ->
                         progress.state(
@@ -148,11 +154,17 @@ public final class RecoveryWaiter {
         }
         try {
             ClusterClient client = apis.manager().client();
-            MachineNodes mapping = apis.machineNodes(client.nodes().list());
-            for (Machine machine : machines) {
-                mapping.find(machine.name())
-                        .ifPresent(node -> client.nodes().change(node.id(), edit));
-            }
+            List<String> names = machines.stream().map(Machine::name).toList();
+            MachineNodes mapping = apis.machineNodes(client, names);
+            List<Fanout.Job<NodeSummary>> jobs =
+                    names.stream()
+                            .flatMap(name -> mapping.find(name).stream())
+                            .map(node ->
+                                    new Fanout.Job<>(
+                                            node.hostname(),
+                                            () -> client.nodes().change(node.id(), edit)))
+                            .toList();
+            OutcomeSummary.require(new Fanout(MAX_REQUESTS).run(jobs), "were not updated");
         } catch (BeltException e) {
             out.detail("the leader was not informed about the restart: " + e.getMessage());
         }
@@ -170,12 +182,24 @@ public final class RecoveryWaiter {
     }
 
     /// @param reasons receives the leader's status messages of the other nodes, such as an expired certificate
-    private Collection<String> ready(Map<String, String> reasons) throws InterruptedException {
+    /// @param workers receives the names of the workers, which cannot be locked
+    private Collection<String> ready(
+            List<String> names, Map<String, String> reasons, Set<String> workers)
+            throws InterruptedException {
         var ready = new HashSet<String>();
         try {
-            nodesByName()
+            ClusterClient client = apis.recentManager();
+            // a restarting node counts as ready before it has reconnected
+            Set<String> disconnected = client.sessions().missing();
+            apis.machineNodes(client, names)
+                    .byName()
                     .forEach((name, node) -> {
-                        if (node.ready() && (!node.manager() || node.reachable())) {
+                        if (!node.manager()) {
+                            workers.add(name);
+                        }
+                        if (node.ready()
+                                && !disconnected.contains(node.id())
+                                && (!node.manager() || node.reachable())) {
                             ready.add(name);
                         } else if (!node.message().isEmpty()) {
                             reasons.put(name, ": " + node.message());

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param began when it began; null if the managers do not say
 /// @param seen when its belt last reported; null for the managers' own
 /// @param progress how far it is: `3 of 50, w4: rebooting`
+/// @param finished see {@link OperationRecord#finished}
 public record ClusterOperation(
         String id,
         State state,
@@ -24,9 +25,24 @@ public record ClusterOperation(
         String command,
         @Nullable Instant began,
         @Nullable Instant seen,
-        String progress) {
+        String progress,
+        String finished) {
 
     private static final Duration SILENCE = Duration.ofMinutes(1);
+
+    /// How long a command that ended early can be resumed without repeating its finished nodes.
+    static final Duration RESUMABLE = Duration.ofDays(1);
+
+    public ClusterOperation(
+            String id,
+            State state,
+            String who,
+            String command,
+            @Nullable Instant began,
+            @Nullable Instant seen,
+            String progress) {
+        this(id, state, who, command, began, seen, progress, "");
+    }
 
     static ClusterOperation of(String id, OperationRecord stored) {
         return new ClusterOperation(
@@ -36,7 +52,8 @@ public record ClusterOperation(
                 stored.command(),
                 stored.began(),
                 stored.seen(),
-                stored.progress());
+                stored.progress(),
+                stored.finished());
     }
 
     /// Only for the operations of commands; the managers' own are not stored.
@@ -47,18 +64,20 @@ public record ClusterOperation(
                 command,
                 Objects.requireNonNull(began),
                 Objects.requireNonNull(seen),
-                progress);
+                progress,
+                finished);
     }
 
     ClusterOperation with(State other, Instant now, String how) {
-        return new ClusterOperation(id, other, who, command, began, now, how);
+        return new ClusterOperation(id, other, who, command, began, now, how, finished);
     }
 
     /// As it has to be understood now: a belt that is silent is gone.
     ClusterOperation at(Instant now) {
         boolean silent = seen != null && Duration.between(seen, now).compareTo(SILENCE) > 0;
         return silent && state.active()
-                ? new ClusterOperation(id, State.INTERRUPTED, who, command, began, seen, progress)
+                ? new ClusterOperation(
+                        id, State.INTERRUPTED, who, command, began, seen, progress, finished)
                 : this;
     }
 
@@ -67,6 +86,25 @@ public record ClusterOperation(
         return !state.active()
                 && state != State.INTERRUPTED
                 && seen != null
-                && Duration.between(seen, now).compareTo(Duration.ofHours(1)) > 0;
+                && Duration.between(seen, now)
+                                .compareTo(finished.isEmpty() ? Duration.ofHours(1) : RESUMABLE)
+                        > 0;
+    }
+
+    ClusterOperation withFinished(String nodes) {
+        return new ClusterOperation(id, state, who, command, began, seen, progress, nodes);
+    }
+
+    boolean isUpgrade() {
+        return command.matches("belt (node |manager )?upgrade( .*)?");
+    }
+
+    /// Whether a command does the same work, at any pace.
+    boolean isContinuedBy(String other) {
+        return withoutPace(command).equals(withoutPace(other));
+    }
+
+    private static String withoutPace(String command) {
+        return command.replaceAll(" --(batch|max-fail) \\S+", "");
     }
 }

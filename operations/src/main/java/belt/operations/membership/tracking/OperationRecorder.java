@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Lets everybody see an operation while this belt makes it, and continue it if this belt ends. A cluster that does
 /// not answer has no such record; the change is made all the same.
@@ -63,7 +65,21 @@ public final class OperationRecorder {
     ///
     /// @param shown where its progress is shown here
     public void run(Progress shown, Work work) throws InterruptedException {
-        var report = new Report(new ReportedProgress(shown));
+        run(new Report(new ReportedProgress(shown), null, () -> ""), work);
+    }
+
+    /// Records the operation before its work starts, and fails if that is not possible.
+    ClusterOperation begin(String finished) throws InterruptedException {
+        return new OperationRecords(apis).begin(command, who(), now(), finished);
+    }
+
+    /// Does the work of an operation from {@link #begin}.
+    void run(ClusterOperation begun, Supplier<String> finished, Progress shown, Work work)
+            throws InterruptedException {
+        run(new Report(new ReportedProgress(shown), begun, finished), work);
+    }
+
+    private void run(Report report, Work work) throws InterruptedException {
         Thread reporter = Thread.ofVirtual().name("operation").start(report);
         try {
             work.run(report.progress);
@@ -106,7 +122,16 @@ public final class OperationRecorder {
                 Map.entry(State.FAILED, "a bug in the command");
         private volatile boolean begun;
 
-        Report(ReportedProgress progress) {
+        private final @Nullable ClusterOperation recorded;
+        private final Supplier<String> finished;
+
+        Report(
+                ReportedProgress progress,
+                @Nullable ClusterOperation recorded,
+                Supplier<String> finished) {
+            this.recorded = recorded;
+            this.finished = finished;
+            this.begun = recorded != null;
             this.progress = progress;
         }
 
@@ -114,7 +139,8 @@ public final class OperationRecorder {
         public void run() {
             try {
                 var records = new OperationRecords(apis);
-                Optional<ClusterOperation> record = begin(records);
+                Optional<ClusterOperation> record =
+                        recorded == null ? begin(records) : Optional.of(recorded);
                 if (record.isEmpty()) {
                     return;
                 }
@@ -126,7 +152,9 @@ public final class OperationRecorder {
                         progress.afterEachNode(cancel); // none is left in the middle of a reboot
                     }
                 }
-                records.write(mine.with(end.getKey(), now(), end.getValue()));
+                records.write(
+                        mine.with(end.getKey(), now(), end.getValue())
+                                .withFinished(finished.get()));
             } catch (BeltException e) {
                 say("cannot record the operation in the cluster: " + e.getMessage());
             } catch (InterruptedException _) {
@@ -142,7 +170,7 @@ public final class OperationRecorder {
             do {
                 if (Files.exists(cluster.folder().resolve("certs/cert.pem"))) {
                     try {
-                        return Optional.of(records.begin(command, who(), now()));
+                        return Optional.of(records.begin(command, who(), now(), ""));
                     } catch (BeltException e) {
                         say("cannot record the operation in the cluster yet: " + e.getMessage());
                     }
@@ -155,7 +183,9 @@ public final class OperationRecorder {
         private boolean beat(OperationRecords records, ClusterOperation mine)
                 throws InterruptedException {
             try {
-                return records.write(mine.with(State.RUNNING, now(), progress.line()));
+                return records.write(
+                        mine.with(State.RUNNING, now(), progress.line())
+                                .withFinished(finished.get()));
             } catch (BeltException e) { // a leader is elected, or the manager asked is upgraded
                 say(String.valueOf(e.getMessage()));
                 return false;

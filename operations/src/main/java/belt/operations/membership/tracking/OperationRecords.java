@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.model.state.OperationRecord;
 import belt.model.state.OperationRecord.State;
 import belt.operations.access.api.Apis;
+import belt.operations.workspace.state.StateProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,13 +20,14 @@ import java.util.function.UnaryOperator;
 public record OperationRecords(Apis apis) {
     /// Begins a record. An interrupted one of the same command is continued under its number; so is one of the same operator that still seems to
     /// run, since the caller holds the lock that it had.
-    ClusterOperation begin(String command, String who, Instant now) throws InterruptedException {
-        var fresh = new OperationRecord(State.RUNNING, who, command, now, now, "");
+    ClusterOperation begin(String command, String who, Instant now, String finished)
+            throws InterruptedException {
+        var fresh = new OperationRecord(State.RUNNING, who, command, now, now, "", finished);
         while (true) {
             List<ClusterOperation> present = stored();
             Optional<ClusterOperation> resumed =
                     present.reversed().stream()
-                            .filter(each -> each.command().equals(command))
+                            .filter(each -> each.isContinuedBy(command))
                             .filter(each ->
                                     each.at(now).state() == State.INTERRUPTED
                                             || (each.state().active() && each.who().equals(who)))
@@ -59,25 +61,58 @@ public record OperationRecords(Apis apis) {
     /// Ends the interrupted records of a command that has nothing left to do.
     void finish(String command, Instant now) throws InterruptedException {
         for (ClusterOperation each : stored()) {
-            if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
-                write(each.with(State.DONE, now, "nothing was left to do"));
+            if (each.isContinuedBy(command) && each.at(now).state() == State.INTERRUPTED) {
+                write(each.with(State.DONE, now, "nothing was left to do").withFinished(""));
             }
         }
     }
 
     /// Updates a record, and keeps a pending cancellation.
     ///
-    /// @return whether an operator has asked the running operation to stop
+    /// @return whether the running operation must stop: an operator has asked for it, or another command has taken over
     boolean write(ClusterOperation operation) throws InterruptedException {
         OperationRecord next = operation.toRecord();
-        return isCancelling(
-                change(
+        return !change(
                         operation.id(),
                         current ->
-                                Optional.of(
-                                        isCancelling(current) && next.state() == State.RUNNING
-                                                ? next.withState(State.CANCELLING)
-                                                : next)));
+                                isTakenOver(current, next)
+                                        ? current
+                                        : Optional.of(
+                                                isCancelling(current)
+                                                                && next.state() == State.RUNNING
+                                                        ? next.withState(State.CANCELLING)
+                                                        : next))
+                .equals(Optional.of(next));
+    }
+
+    /// A command on a suspended computer counts as interrupted, and may wake up later.
+    private static boolean isTakenOver(Optional<OperationRecord> current, OperationRecord next) {
+        return current.filter(each ->
+                        each.began().toEpochMilli() != next.began().toEpochMilli()
+                                || (each.state() == State.INTERRUPTED
+                                        && next.state() == State.RUNNING))
+                .isPresent();
+    }
+
+    /// The upgrade that a command is working on. It does not hold the cluster's lock while it upgrades workers.
+    public Optional<ClusterOperation> findUpgrade(Instant now) throws InterruptedException {
+        return stored().stream()
+                .filter(each -> each.isUpgrade() && each.at(now).state().active())
+                .findFirst();
+    }
+
+    /// @throws BeltException.Conflict if an upgrade is running
+    public void requireNoUpgrade(Instant now) throws InterruptedException {
+        findUpgrade(now)
+                .ifPresent(other -> {
+                    throw new BeltException.Conflict(
+                                    StateProblem.LEASED,
+                                    "the cluster is being upgraded by '"
+                                            + other.command()
+                                            + "' of "
+                                            + other.who())
+                            .withRemedy("belt op attach " + other.id());
+                });
     }
 
     private static boolean isCancelling(Optional<OperationRecord> record) {
@@ -107,7 +142,7 @@ public record OperationRecords(Apis apis) {
     }
 
     /// Sorted by number.
-    private List<ClusterOperation> stored() throws InterruptedException {
+    List<ClusterOperation> stored() throws InterruptedException {
         return apis.manager().client().resources().list(OperationRecord.KIND).stream()
                 .map(each -> ClusterOperation.of(each.name(), each.value()))
                 .sorted(Comparator.comparingInt(OperationRecords::number))

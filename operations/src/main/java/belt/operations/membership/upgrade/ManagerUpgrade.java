@@ -20,6 +20,7 @@ import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +42,22 @@ public record ManagerUpgrade(
     /// Ends at the first manager that does not come back: the next one might be one too many.
     ///
     /// @throws BeltException if one of them was not upgraded
-    public void run(ManagerUpgradePlan plan) throws InterruptedException {
-        progress.expect(plan.steps().size());
+    void run(ManagerUpgradePlan plan, UpgradeResult result) throws InterruptedException {
+        var turns = new ArrayList<List<Step>>();
+        for (Step step : plan.steps()) {
+            BeltException obstacle = step.obstacle();
+            if (obstacle == null) {
+                turns.add(List.of(step));
+            } else {
+                result.skip(step.machine().name(), obstacle);
+            }
+        }
+        progress.expect(turns.size());
         rolling.run(
-                plan.steps().stream().map(List::of).toList(),
-                Step::machine,
-                one -> List.of(batch -> one.getFirst().execute(new Turn(batch))));
+                        turns,
+                        Step::machine,
+                        one -> List.of(batch -> one.getFirst().execute(new Turn(batch))))
+                .forEach(result::add);
     }
 
     /// What a step can do to the manager whose turn it is.

@@ -18,6 +18,7 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,13 @@ public record ManagerUpgradePlan(
     /// @param node as the cluster knows it when the plan is made
     /// @param change its new size; null if it keeps its size
     /// @param update what provisioning would change on it; empty if nothing
-    public record Step(Machine machine, NodeSummary node, @Nullable Change change, Phrase update)
+    /// @param obstacle why it is skipped; null if it is not
+    public record Step(
+            Machine machine,
+            NodeSummary node,
+            @Nullable Change change,
+            Phrase update,
+            @Nullable BeltException obstacle)
             implements belt.operations.workspace.plan.Step<ManagerUpgrade.Turn> {
         /// Whether an earlier upgrade did not end.
         boolean interrupted() {
@@ -119,7 +126,8 @@ public record ManagerUpgradePlan(
         if (resize != null) {
             resize.changes().forEach(change -> changes.put(change.machine().name(), change));
         }
-        Map<String, Phrase> updates = pending.of(machines);
+        var obstacles = new HashMap<String, BeltException>();
+        Map<String, Phrase> updates = pending.of(machines, obstacles);
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -129,7 +137,10 @@ public record ManagerUpgradePlan(
                             machine,
                             node,
                             changes.get(machine.name()),
-                            updates.getOrDefault(machine.name(), Phrase.NONE));
+                            updates.getOrDefault(machine.name(), Phrase.NONE),
+                            node.manager() && !changes.containsKey(machine.name())
+                                    ? obstacles.get(machine.name())
+                                    : null);
             if (step.interrupted() || step.changesMachine()) {
                 steps.add(step);
             } else {

@@ -3,6 +3,8 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.NameRanges;
+import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.model.Role;
 import belt.operations.Progress;
@@ -83,8 +85,9 @@ public record MemberSteps(
     Step undrain(List<NodeSummary> moved) {
         return batch -> {
             var ready = new ArrayList<NodeSummary>();
+            boolean allSound = batch.machines(_ -> true).stream().allMatch(batch::isSound);
             for (NodeSummary node : moved) {
-                if (isUsable(batch, node)) {
+                if (allSound || isUsable(batch, node)) {
                     ready.add(node);
                 }
             }
@@ -108,10 +111,10 @@ public record MemberSteps(
         List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
         if (!names.isEmpty()) {
             out.warn(
-                    String.join(", ", names)
+                    NameRanges.summarize(names)
                             + (names.size() == 1 ? " is" : " are")
                             + " still drained: run the same command to continue, or run belt node upgrade "
-                            + String.join(" ", names)
+                            + ShellWords.quote(NameRanges.of(names))
                             + " without options to accept tasks again");
         }
     }

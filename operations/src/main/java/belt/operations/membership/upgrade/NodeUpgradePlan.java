@@ -1,24 +1,28 @@
 package belt.operations.membership.upgrade;
 
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.model.NodeState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
-import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +31,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param steps a node each
 /// @param current names of nodes that need no upgrade
-public record NodeUpgradePlan(List<Step> steps, List<String> current) {
+/// @param obstacles by name, why nodes are skipped although they have a step
+/// @param rebooted names of nodes that an unfinished run of the same command has rebooted
+public record NodeUpgradePlan(
+        List<Step> steps,
+        List<String> current,
+        Map<String, BeltException> obstacles,
+        Set<String> rebooted) {
     /// What to upgrade beside beltd.
     ///
     /// @param engine the engine
@@ -35,6 +45,10 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     /// @param reboot reboot in any case
     /// @param refresh whether the machines update their package lists for the plan
     public record Scope(boolean engine, boolean system, boolean reboot, boolean refresh) {
+        Scope withoutReboot() {
+            return new Scope(engine, system, false, refresh);
+        }
+
         boolean packages() {
             return engine || system;
         }
@@ -44,8 +58,23 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     ///
     /// @param update what provisioning would change on it; empty if nothing
     /// @param newer what its package source has newer, of what is to be upgraded
-    public record Step(Machine machine, NodeSummary node, Phrase update, Newer newer, Scope scope)
+    /// @param broken whether it was down or unreachable beforehand, so that its failure says nothing about the upgrade
+    public record Step(
+            Machine machine,
+            NodeSummary node,
+            Phrase update,
+            Newer newer,
+            Scope scope,
+            boolean broken)
             implements belt.operations.workspace.plan.Step<NodeBatch> {
+        String name() {
+            return machine.name();
+        }
+
+        Step withNode(NodeSummary current) {
+            return new Step(machine, current, update, newer, scope, broken);
+        }
+
         /// Whether its containers may end, so that its tasks move before.
         boolean interrupts() {
             return scope.reboot() || !newer.equals(Newer.NOTHING) || interrupted();
@@ -162,21 +191,32 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
 
     /// @param machines those to upgrade
     /// @param nodes all nodes of the cluster
+    /// @param named whether the operator named the machines; only then are nodes that are down contacted
     /// @throws BeltException.InvalidInput if one of them is no node of the cluster
     public static NodeUpgradePlan of(
             ClusterState cluster,
             PendingUpdates pending,
             List<Machine> machines,
             List<NodeSummary> nodes,
-            Scope scope)
+            Scope scope,
+            boolean named,
+            Set<String> rebooted)
             throws InterruptedException {
         Map<String, NodeSummary> byName = MachineNodes.of(cluster, nodes).byName();
-        Map<String, Phrase> updates = pending.of(machines);
-        List<Machine> asked =
-                machines.stream()
-                        .filter(each -> !isLeftStopped(each, byName.get(each.name())))
-                        .toList();
-        Map<String, Newer> newer = scope.packages() ? pending.newer(asked, scope) : Map.of();
+        var obstacles = new HashMap<String, BeltException>();
+        var updates = new HashMap<String, Phrase>();
+        for (Machine machine : machines) {
+            NodeSummary node = byName.get(machine.name());
+            if (!named && node != null && isDown(node) && !node.operations().interruptsNode()) {
+                obstacles.put(machine.name(), down(machine));
+                updates.put(machine.name(), PendingUpdates.UNKNOWN);
+            }
+        }
+        updates.putAll(pending.of(without(machines, obstacles), obstacles));
+        Map<String, Newer> newer =
+                scope.packages()
+                        ? pending.newer(without(machines, obstacles), scope, obstacles)
+                        : Map.of();
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -187,60 +227,85 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                                 machine.name() + " is not a node of the cluster")
                         .withRemedy("belt repair " + machine.name());
             }
+            String name = machine.name();
+            boolean blocked = obstacles.containsKey(name);
             var step =
                     new Step(
                             machine,
                             node,
-                            updates.getOrDefault(machine.name(), Phrase.NONE),
-                            newer.getOrDefault(machine.name(), Newer.NOTHING),
-                            scope);
+                            updates.getOrDefault(
+                                    name, blocked ? PendingUpdates.UNKNOWN : Phrase.NONE),
+                            newer.getOrDefault(name, Newer.NOTHING),
+                            rebooted.contains(name) ? scope.withoutReboot() : scope,
+                            blocked || isDown(node));
+            // the provider can start or reboot a machine that accepts no login
+            if (step.leftStopped()
+                    || (step.scope().reboot()
+                            && !scope.packages()
+                            && (step.interrupted() || (named && machines.size() == 1)))) {
+                obstacles.remove(name);
+            }
             if (step.isNeeded()) {
                 steps.add(step);
             } else {
                 current.add(machine.name());
             }
         }
-        return new NodeUpgradePlan(List.copyOf(steps), List.copyOf(current));
+        return new NodeUpgradePlan(
+                List.copyOf(steps), List.copyOf(current), Map.copyOf(obstacles), rebooted);
+    }
+
+    private static List<Machine> without(
+            List<Machine> machines, Map<String, BeltException> obstacles) {
+        return machines.stream().filter(each -> !obstacles.containsKey(each.name())).toList();
+    }
+
+    static boolean isDown(NodeSummary node) {
+        return node.state() == NodeState.DOWN;
+    }
+
+    static BeltException down(Machine machine) {
+        return new BeltException.Unreachable(
+                UpgradeProblem.NODE_DOWN,
+                machine.name()
+                        + (machine.state() == MachineState.STOPPED ? " is stopped" : " is down"));
+    }
+
+    /// The steps that are not skipped.
+    List<Step> feasible() {
+        return steps.stream().filter(step -> !obstacles.containsKey(step.name())).toList();
+    }
+
+    /// The nodes that the run skips, by cause.
+    public Map<String, List<String>> skipped() {
+        return OutcomeSummary.byReason(
+                new TreeMap<>(obstacles)
+                        .entrySet().stream()
+                                .map(each -> new Outcome.Failed<>(each.getKey(), each.getValue()))
+                                .toList());
     }
 
     private static boolean isLeftStopped(Machine machine, @Nullable NodeSummary node) {
         return machine.state() == MachineState.STOPPED && node != null && Evacuation.isMarked(node);
     }
 
-    /// Workers whose tasks continue together, then the others in batches, then managers sequentially, the leader last.
-    List<List<Step>> batches(MachineNodes nodes, int size) {
-        var batches = new ArrayList<List<Step>>();
-        for (List<Step> group : Managers.of(nodes).inTurn(steps, step -> step.machine().name())) {
-            List<Step> calm = group.stream().filter(step -> !step.interrupts()).toList();
-            List<Step> others =
-                    group.stream()
-                            .filter(Step::interrupts)
-                            .sorted(Comparator.comparing(step -> !step.interrupted()))
-                            .toList();
-            if (!calm.isEmpty()) {
-                batches.add(calm);
-            }
-            for (int at = 0; at < others.size(); at += size) {
-                batches.add(others.subList(at, Math.min(others.size(), at + size)));
-            }
-        }
-        return batches;
-    }
-
     /// What becomes of the tasks that have to move, batch after batch.
-    public Relocation relocation(ClusterState cluster, Apis apis, List<NodeSummary> nodes, int size)
-            throws InterruptedException {
-        if (interrupted().isEmpty()) {
+    public Relocation relocation(Apis apis, Waves.Pace pace) throws InterruptedException {
+        if (steps.stream().noneMatch(Step::interrupts)) {
             return Relocation.NONE;
         }
-        List<List<NodeSummary>> groups =
-                batches(MachineNodes.of(cluster, nodes), size).stream()
-                        .map(batch ->
-                                batch.stream().filter(Step::interrupts).map(Step::node).toList())
-                        .toList();
-        return Forecast.of(apis.manager().client())
-                .inTurn(groups, Evacuation::availabilityAfter)
-                .result();
+        ClusterClient client = apis.manager().client();
+        var budget = new DisruptionBudget(client);
+        var waves = new Waves(feasible(), pace);
+        var groups = new ArrayList<List<NodeSummary>>();
+        while (waves.hasNext()) {
+            List<Step> wave = waves.next(budget);
+            wave.forEach(waves::succeeded);
+            if (wave.getFirst().interrupts()) {
+                groups.add(wave.stream().map(Step::node).toList());
+            }
+        }
+        return Forecast.of(client).inTurn(groups, Evacuation::availabilityAfter).result();
     }
 
     /// The plan, a line a node.
@@ -248,13 +313,19 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         return Stream.concat(
                         steps.stream().map(Step::planned),
                         current.stream()
-                                .map(name -> PlannedChange.keep("node", name, "is up to date")))
+                                .map(name ->
+                                        PlannedChange.keep(
+                                                "node",
+                                                name,
+                                                rebooted.contains(name)
+                                                        ? "was rebooted by the unfinished upgrade"
+                                                        : "is up to date")))
                 .toList();
     }
 
     /// The names of nodes whose machines are interrupted.
     public Set<String> interrupted() {
-        return steps.stream()
+        return feasible().stream()
                 .filter(Step::interrupts)
                 .map(step -> step.machine().name())
                 .collect(Collectors.toSet());

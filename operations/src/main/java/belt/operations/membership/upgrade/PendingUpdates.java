@@ -20,26 +20,28 @@ import java.util.Map;
 
 /// Asks machines what provisioning would change on them, and which packages are newer.
 public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int parallel) {
-    private static final Phrase UNKNOWN =
-            Phrase.of("upgrade.settings", "update beltd and its settings");
+    static final Phrase UNKNOWN = Phrase.of("upgrade.settings", "update beltd and its settings");
 
     /// By the names of the machines that are not up to date. One that cannot be asked is among them.
     ///
+    /// @param obstacles receives why machines cannot be asked
     /// @throws BeltException if the node bundle is damaged
-    Map<String, Phrase> of(List<Machine> machines) throws InterruptedException {
+    Map<String, Phrase> of(List<Machine> machines, Map<String, BeltException> obstacles)
+            throws InterruptedException {
         var updates = new HashMap<String, Phrase>();
-        for (Outcome<Plan> outcome : provisioning.pending(machines)) {
+        for (Outcome<Phrase> outcome : provisioning.pending(machines, PendingUpdates::describe)) {
             switch (outcome) {
-                case Outcome.Done<Plan>(var name, var plan) -> {
-                    if (!plan.isEmpty()) {
-                        updates.put(name, describe(plan));
+                case Outcome.Done<Phrase>(var name, var update) -> {
+                    if (!update.isEmpty()) {
+                        updates.put(name, update);
                     }
                 }
-                case Outcome.Failed<Plan>(var name, var problem) -> {
+                case Outcome.Failed<Phrase>(var name, var problem) -> {
                     if (problem.code() == ProvisionProblem.BUNDLE_DAMAGED) {
                         throw problem;
                     }
                     updates.put(name, UNKNOWN);
+                    obstacles.put(name, problem);
                 }
             }
         }
@@ -64,13 +66,15 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
                                 bundle.sha256());
             }
         }
-        return UNKNOWN;
+        return plan.isEmpty() ? Phrase.NONE : UNKNOWN;
     }
 
-    /// @throws BeltException if a machine cannot be asked: it could not be upgraded either
-    Map<String, Newer> newer(List<Machine> machines, Scope scope) throws InterruptedException {
+    /// @param obstacles receives why machines cannot be asked
+    Map<String, Newer> newer(
+            List<Machine> machines, Scope scope, Map<String, BeltException> obstacles)
+            throws InterruptedException {
 
-        SshClient client = ssh.reader(machines);
+        SshClient client = ssh.reader(machines).compressing();
         List<Fanout.Job<Newer>> jobs =
                 machines.stream()
                         .map(machine ->
@@ -81,7 +85,7 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
         for (Outcome<Newer> outcome : new Fanout(parallel).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done<Newer>(var name, var value) -> found.put(name, value);
-                case Outcome.Failed<Newer>(_, var problem) -> throw problem;
+                case Outcome.Failed<Newer>(var name, var problem) -> obstacles.put(name, problem);
             }
         }
         return found;

@@ -1,8 +1,12 @@
 package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.provider.MachineState;
+import belt.provision.neighbour.SiteCarriers;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +15,6 @@ import java.util.stream.Stream;
 /// @param nodes all nodes as they were when the plan was made
 /// @param byDemotion what becomes of the tasks of the first part
 /// @param byDrain the same for the second
-/// @param batch how many workers are drained at once
 /// @param reservedMounts the mounts that upgraded managers would no longer serve
 public record UpgradePlan(
         List<NodeSummary> nodes,
@@ -19,7 +22,7 @@ public record UpgradePlan(
         Relocation byDemotion,
         NodeUpgradePlan inPlace,
         Relocation byDrain,
-        int batch,
+        Waves.Pace pace,
         List<ReservedMount> reservedMounts) {
     public List<PlannedChange> planned() {
         return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();
@@ -27,6 +30,30 @@ public record UpgradePlan(
 
     /// How many nodes it changes.
     public int size() {
-        return managers.steps().size() + inPlace.steps().size();
+        return managers.steps().size() + inPlace.feasible().size();
+    }
+
+    /// The machines that an earlier command may have given the bundle first.
+    public List<SiteCarriers.Holder> bundleHolders(MachineNodes mapping) {
+        return Stream.concat(
+                        nodes.stream().filter(ManagerUpgradePlan::isManager),
+                        inPlace.current().stream()
+                                .flatMap(name -> mapping.findOfMachine(name).stream()))
+                .filter(NodeSummary::ready)
+                .flatMap(node ->
+                        mapping
+                                .findCurrentMachine(node)
+                                .filter(machine ->
+                                        machine.state() == MachineState.ACTIVE
+                                                && !machine.addresses().isEmpty())
+                                .map(machine ->
+                                        new SiteCarriers.Holder(
+                                                ClusterSsh.target(machine),
+                                                machine.network().clusterAddress().isEmpty()
+                                                        ? node.address()
+                                                        : machine.network().clusterAddress()))
+                                .stream())
+                .distinct()
+                .toList();
     }
 }

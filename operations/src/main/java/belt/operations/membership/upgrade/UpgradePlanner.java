@@ -9,12 +9,13 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Decides which nodes an upgrade changes, and in which way. Changes nothing.
 ///
 /// @param nodes all nodes of the cluster
-/// @param batch how many workers are drained at once
+/// @param rebooted the names of the nodes that an unfinished run of the same command has rebooted
 public record UpgradePlanner(
         ClusterState cluster,
         ClusterProviders providers,
@@ -22,7 +23,8 @@ public record UpgradePlanner(
         PendingUpdates pending,
         List<NodeSummary> nodes,
         NodeUpgradePlan.Scope scope,
-        int batch) {
+        Waves.Pace pace,
+        Set<String> rebooted) {
     /// Fewer managers have no majority without one of them.
     private static final int MIN_MANAGERS_TO_DEMOTE = 3;
 
@@ -48,7 +50,8 @@ public record UpgradePlanner(
                         ? NO_MANAGERS
                         : ManagerUpgradePlan.of(
                                 cluster, providers, pending, managers, nodes, Optional.empty()),
-                chosen.stream().filter(each -> !onlyBeltd || !managers.contains(each)).toList());
+                chosen.stream().filter(each -> !onlyBeltd || !managers.contains(each)).toList(),
+                !named.isEmpty());
     }
 
     /// Only managers, by demotion.
@@ -58,7 +61,9 @@ public record UpgradePlanner(
     public UpgradePlan managers(List<Machine> named, Optional<String> size)
             throws InterruptedException {
         return plan(
-                ManagerUpgradePlan.of(cluster, providers, pending, named, nodes, size), List.of());
+                ManagerUpgradePlan.of(cluster, providers, pending, named, nodes, size),
+                List.of(),
+                false);
     }
 
     /// Each node in place.
@@ -66,12 +71,16 @@ public record UpgradePlanner(
     /// @param named empty for all workers
     /// @param all the cluster's machines
     public UpgradePlan nodes(List<Machine> named, List<Machine> all) throws InterruptedException {
-        return plan(NO_MANAGERS, named.isEmpty() ? among(all, node -> !node.manager()) : named);
+        return plan(
+                NO_MANAGERS,
+                named.isEmpty() ? among(all, node -> !node.manager()) : named,
+                !named.isEmpty());
     }
 
-    private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others)
+    private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others, boolean named)
             throws InterruptedException {
-        NodeUpgradePlan inPlace = NodeUpgradePlan.of(cluster, pending, others, nodes, scope);
+        NodeUpgradePlan inPlace =
+                NodeUpgradePlan.of(cluster, pending, others, nodes, scope, named, rebooted);
         boolean updatesManager =
                 managers.steps().stream().anyMatch(step -> !step.update().isEmpty())
                         || inPlace.steps().stream()
@@ -82,8 +91,8 @@ public record UpgradePlanner(
                 managers,
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
                 inPlace,
-                inPlace.relocation(cluster, apis, nodes, batch),
-                batch,
+                inPlace.relocation(apis, pace),
+                pace,
                 updatesManager ? ReservedMount.find(apis.manager().client()) : List.of());
     }
 

@@ -2,7 +2,7 @@ package belt.operations.workspace.invocation;
 
 import belt.core.BeltException;
 
-/// How many nodes may fail before no more are begun: a number, or a part of all nodes that are worked on.
+/// A number or a percentage of nodes.
 ///
 /// @param amount a number, or percent
 /// @param percent whether it is percent
@@ -26,5 +26,9 @@ public record FailLimit(int amount, boolean percent) {
     /// How many that is, rounded down.
     public int of(int nodes) {
         return percent ? (int) ((long) nodes * amount / ALL) : amount;
+    }
+
+    public String text() {
+        return amount + (percent ? "%" : "");
     }
 }

@@ -106,6 +106,12 @@ public record ClusterState(Path folder, Access access) {
         return StateLock.take(folder.resolve("lock"), command, clock.instant());
     }
 
+    /// Excludes other upgrades from this folder, but no other commands.
+    public StateLock lockUpgrade(String command, InstantSource clock) {
+        access.require("upgrade cluster " + name());
+        return StateLock.take(folder.resolve("upgrade.lock"), command, clock.instant());
+    }
+
     /// Whether this is the folder of an operator who was given a certificate, and has none of the cluster's own keys.
     public boolean isPersonal() {
         return !Files.exists(folder.resolve("pki/ca-key.pem"))

@@ -39,6 +39,9 @@ final class Power implements MachineActions {
     /// How long an earlier action may take: a resize takes minutes.
     private static final Duration SETTLING = Duration.ofMinutes(15);
 
+    /// Up to this many droplets are read by id before a reboot. Listing 3,000 takes as many requests.
+    private static final int MAX_LOOKUPS = 15;
+
     private final ProviderContext context;
     private final Droplets droplets;
     private final Listing listing;
@@ -91,8 +94,7 @@ final class Power implements MachineActions {
     public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
         List<Outcome<Machine>> asked =
                 act(machines, each -> each.state() != MachineState.STOPPED, "shutdown", null);
-        settle(machines);
-        Map<String, Droplets.Droplet> now = known(machines);
+        Map<String, Droplets.Droplet> now = settle(machines);
         List<Machine> deaf =
                 Answers.succeeded(asked).stream()
                         .filter(machine -> isActive(now.get(machine.id())))
@@ -117,7 +119,19 @@ final class Power implements MachineActions {
     @Override
     public List<Outcome<Machine>> restart(Collection<Machine> machines)
             throws InterruptedException {
-        return act(machines, _ -> true, "reboot", null);
+        if (machines.size() > MAX_LOOKUPS) {
+            return act(machines, _ -> true, "reboot", null);
+        }
+        return each(
+                machines,
+                Map.of(),
+                false,
+                found -> {
+                    if (found.busy()) {
+                        settle(List.of(found.machine()));
+                    }
+                    act(found.machine(), "reboot", null);
+                });
     }
 
     /// Processors and memory; the disk stays unchanged, so that the machine can be shrunk again.
@@ -159,10 +173,9 @@ final class Power implements MachineActions {
             String action,
             @Nullable String size)
             throws InterruptedException {
-        settle(machines);
         return each(
                 machines,
-                known(machines),
+                settle(machines),
                 false,
                 found -> {
                     if (needed.test(found.machine())) {
@@ -190,17 +203,21 @@ final class Power implements MachineActions {
     }
 
     /// Waits until no earlier action is in progress: DigitalOcean rejects a second one.
-    private void settle(Collection<Machine> machines) throws InterruptedException {
+    ///
+    /// @return the last listing
+    private Map<String, Droplets.Droplet> settle(Collection<Machine> machines)
+            throws InterruptedException {
         Set<String> ids = new HashSet<>();
         machines.forEach(each -> ids.add(each.id()));
         Instant until = context.around().clock().instant().plus(SETTLING);
-        while (context.around().clock().instant().isBefore(until)) {
+        while (true) {
+            Map<String, Droplets.Droplet> known = known(machines);
             long busy =
-                    known(machines).values().stream()
+                    known.values().stream()
                             .filter(each -> each.busy() && ids.contains(each.machine().id()))
                             .count();
-            if (busy == 0) {
-                return;
+            if (busy == 0 || !context.around().clock().instant().isBefore(until)) {
+                return known;
             }
             context.around()
                     .waiting()
