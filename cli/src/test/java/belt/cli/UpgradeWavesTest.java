@@ -86,7 +86,8 @@ class UpgradeWavesTest {
         ada.env.putAll(cluster.operator().env);
         Files.writeString(
                 cluster.folder().resolve("belt.yaml"),
-                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:5]'}]\n");
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:5]', availability: active}]\n");
+        cluster.belt("up");
         var exits = new CompletableFuture<List<Integer>>();
         cluster.gate().reset();
         cluster.gate()
@@ -95,15 +96,17 @@ class UpgradeWavesTest {
                         () ->
                                 exits.complete(
                                         List.of(
+                                                cluster.operator()
+                                                        .run("up", "--plan", "--exit-code"),
                                                 cluster.operator().run("up"),
                                                 ada.run("ls", "--refresh"),
                                                 cluster.operator().run("upgrade"),
                                                 ada.run("upgrade", "--timeout", "1s"))));
 
-        cluster.belt("node upgrade");
+        cluster.belt("node upgrade --reboot node2");
 
-        assertThat(exits).isCompletedWithValue(List.of(0, 0, 6, 6));
-        assertThat(ada.err).contains("is being upgraded by 'belt node upgrade'");
+        assertThat(exits).isCompletedWithValue(List.of(0, 0, 0, 6, 6));
+        assertThat(ada.err).contains("is being upgraded by 'belt node upgrade --reboot node2'");
     }
 
     @Test

@@ -14,6 +14,8 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Stage;
+import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads the current state.
 public record StateReader(
@@ -54,7 +57,11 @@ public record StateReader(
                         .toList();
         MachineSurvey survey = MachineSurvey.of(cluster, apis, file, active, save);
         List<Apis.Reached> answering = survey.reached();
-        List<String> names = survey.working().stream().map(Machine::name).toList();
+        Set<String> upgrading = upgrading(survey.nodes());
+        List<String> names =
+                Stream.concat(survey.working().stream().map(Machine::name), upgrading.stream())
+                        .distinct()
+                        .toList();
         Optional<ClusterClient> manager = survey.manager();
         if (save && manager.isPresent()) {
             recordMissingIds(survey.nodes(), answering);
@@ -66,7 +73,7 @@ public record StateReader(
                 names,
                 outdated(answering),
                 hello ? withoutHello(file, survey) : List.of(),
-                nodes(survey.nodes(), answering),
+                nodes(survey.nodes(), answering, upgrading),
                 manager.map(StateReader::services).orElse(Map.of()));
     }
 
@@ -149,6 +156,19 @@ public record StateReader(
                 .collect(Collectors.toSet());
     }
 
+    /// The nodes in the current wave of a running upgrade. They count as they will be afterward, so they are neither repaired nor activated.
+    private Set<String> upgrading(MachineNodes mapping) throws InterruptedException {
+        Set<String> marked =
+                mapping.all().stream()
+                        .filter(node -> node.operations().interruptsNode())
+                        .map(mapping::nameOf)
+                        .collect(Collectors.toSet());
+        return marked.isEmpty()
+                        || new OperationRecords(apis).findUpgrade(clock.instant()).isPresent()
+                ? marked
+                : Set.of();
+    }
+
     private static List<String> outdated(List<Apis.Reached> answering) {
         return answering.stream()
                 .filter(each -> each.standing().version().isEmpty())
@@ -199,16 +219,17 @@ public record StateReader(
 
     /// The record of a machine that has left does not count: the machine has to join again.
     private static Map<String, CurrentState.PresentNode> nodes(
-            MachineNodes mapping, List<Apis.Reached> answering) {
+            MachineNodes mapping, List<Apis.Reached> answering, Set<String> upgrading) {
         var nodes = new LinkedHashMap<String, CurrentState.PresentNode>();
         for (NodeSummary node : mapping.byName().values()) {
+            boolean busy = upgrading.contains(mapping.nameOf(node));
             nodes.put(
                     mapping.nameOf(node),
                     new CurrentState.PresentNode(
                             node.id(),
                             node.role() == Role.MANAGER,
-                            node.ready(),
-                            node.availability(),
+                            busy || node.ready(),
+                            busy ? Evacuation.availabilityAfter(node) : node.availability(),
                             node.spec().settings()));
         }
         answering.stream()
