@@ -5,6 +5,7 @@ import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.state.AccessPolicy;
 import java.time.Instant;
 import java.util.List;
 
@@ -49,7 +50,9 @@ public sealed interface CertificateMessage extends Message {
 
     /// ↑ Identifies the certificate that the node has stored. Answered with the node's own {@link MemberStatus}, which shows that the leader
     /// supports {@link MemberQuery}.
-    record CertificateReport(Instant notBefore) implements CertificateMessage {}
+    ///
+    /// @param digest its SHA-256
+    record CertificateReport(Instant notBefore, String digest) implements CertificateMessage {}
 
     /// ↑ The present certificate of the node's Docker API, to be renewed. ↓ The renewed certificate.
     ///
@@ -65,4 +68,24 @@ public sealed interface CertificateMessage extends Message {
 
     /// The sender's time. Any manager answers with its own, on a stream without a client certificate.
     record ClockReading(Instant time) implements CertificateMessage {}
+
+    /// ↓ Sent when the policy changes, and before {@link RevokedOperators} at the start of a session.
+    record Access(AccessPolicy policy) implements CertificateMessage {}
+
+    /// ↑ Requests an API certificate from the current operator CA, for a new key and the same names.
+    ///
+    /// @param request certificate request in PEM
+    /// @param certificate the current API certificate in PEM
+    /// @param signature of the request, made with that certificate's key
+    record ApiKeyRequest(String request, String certificate, Bytes signature)
+            implements CertificateMessage {}
+
+    /// ↓ Answers {@link ApiKeyRequest} with either a certificate or an error.
+    record ApiKeyReply(String pem, String error) implements CertificateMessage {}
+
+    /// ↓ Answers the {@link RecoverRequest} of a worker that missed a rotation of the node CA.
+    ///
+    /// @param crossSigned the certificates that lead from the worker's root to the new roots, in PEM
+    record Readmitted(String certificate, String roots, String crossSigned)
+            implements CertificateMessage {}
 }

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.state.AccessPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -34,6 +35,11 @@ public final class NodeQuery<T> {
         return new NodeQuery<>(
                 "/containers/" + ApiRequests.word(task.containerId()) + "/json",
                 ContainerDetails::of);
+    }
+
+    /// Only available through the leader.
+    public static NodeQuery<AccessStatus> access() {
+        return new NodeQuery<>(AccessPolicy.STATUS, AccessStatus::of);
     }
 
     /// The ID of an image; fails with `NotFound` if the node does not have it.

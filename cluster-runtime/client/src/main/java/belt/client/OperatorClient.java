@@ -2,7 +2,10 @@ package belt.client;
 
 import static belt.client.ApiRequests.word;
 
+import belt.model.state.AccessPolicy;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The operators' certificates that the cluster knows.
 public final class OperatorClient {
@@ -34,5 +37,18 @@ public final class OperatorClient {
     /// @param serial its serial number
     public void revoke(String serial) {
         api.delete("/belt/v1/operators/" + word(serial));
+    }
+
+    /// Changes what the nodes accept.
+    ///
+    /// @return the stored policy; empty if the managers are too old for one
+    public Optional<AccessPolicy> changePolicy(UnaryOperator<AccessPolicy> change) {
+        var resources = new ResourceClient(api);
+        return resources.supports(AccessPolicy.KIND)
+                ? resources.change(
+                        AccessPolicy.KIND,
+                        AccessPolicy.NAME,
+                        stored -> Optional.of(change.apply(stored.orElse(AccessPolicy.NONE))))
+                : Optional.empty();
     }
 }

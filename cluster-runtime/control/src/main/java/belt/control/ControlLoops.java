@@ -93,7 +93,7 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
-                driver(store, proposer, clock, RootRotationReconciler::new),
+                driver(store, proposer, clock, outbox -> new RootRotationReconciler(outbox, clock)),
                 driver(store, proposer, clock, StateMigration::new));
     }
 

@@ -11,7 +11,6 @@ import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.Role;
 import belt.model.StoredFile;
-import belt.model.state.NodeCertificate;
 import belt.pki.CertificateRequest;
 import belt.pki.Challenge;
 import belt.pki.Credentials;
@@ -42,12 +41,7 @@ class ExpiryTest {
             String snapshot = Files.readString(file);
             aging.advance(61);
             aging.awaitRenewed();
-            Await.until(
-                    "the renewal is recorded",
-                    () ->
-                            cluster.store()
-                                    .read(view -> view.find(NodeCertificate.KIND, restored.id()))
-                                    .isPresent());
+            restored.awaitCertificateRecorded(cluster.store());
             removed.powerOff();
             cluster.api().nodes().remove(removed.id(), true);
             String id = returning.id();
@@ -167,13 +161,7 @@ class ExpiryTest {
             }
             aging.advance(61);
             aging.awaitRenewed();
-            Await.until(
-                    "both renewals are recorded",
-                    () ->
-                            cluster.store()
-                                            .read(view ->
-                                                    view.resources(NodeCertificate.KIND).size())
-                                    == 2);
+            cluster.nodes().forEach(node -> node.awaitCertificateRecorded(cluster.store()));
             aging.powerOffFor(400);
             for (var each : snapshots.entrySet()) {
                 Files.writeString(each.getKey(), each.getValue());

@@ -62,6 +62,9 @@ public record NodeDescription(
     /// The node reloads the certificate and the trusted roots of its API without a restart.
     public static final String API_TLS_RELOAD = "api-tls-reload";
 
+    /// The node applies the access policy, and recovers from a missed rotation of the node CA.
+    public static final String ACCESS_POLICY = "access-policy";
+
     /// The node keeps the cluster's history as a manager.
     public static final String HISTORY = "history";
 
@@ -349,6 +352,10 @@ public record NodeDescription(
     /// Whether its beltd supports an encrypted log.
     public boolean knowsRaftKey() {
         return features.contains(RAFT_KEY);
+    }
+
+    public boolean knowsAccessPolicy() {
+        return features.contains(ACCESS_POLICY);
     }
 
     public boolean knowsKeyRotation() {

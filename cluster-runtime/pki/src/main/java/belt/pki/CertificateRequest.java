@@ -75,6 +75,13 @@ public final class CertificateRequest {
         return Sha256.ofBytes(SigningRequest.requireKey(requestPem).getEncoded());
     }
 
+    /// The key of a received request.
+    ///
+    /// @throws BeltException.InvalidInput `pki.request-rejected`
+    public static PublicKey requestedKey(String requestPem) {
+        return SigningRequest.requireKey(requestPem);
+    }
+
     /// As {@link #create()} with an existing key.
     ///
     /// @param keys a P-256 pair

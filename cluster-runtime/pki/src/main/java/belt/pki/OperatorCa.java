@@ -100,11 +100,20 @@ public final class OperatorCa {
     ///
     /// @throws CertificateRejected unless the earlier one is a server certificate from this CA
     public IssuedCertificate renewServer(X509Certificate earlier) throws CertificateRejected {
-        SignedPath.require(List.of(earlier), List.of(root()), earlier.getNotAfter().toInstant());
+        return reissueServer(earlier, List.of(root()), earlier.getPublicKey());
+    }
+
+    /// A server certificate for a key, with the names of an earlier one, which may have expired.
+    ///
+    /// @throws CertificateRejected unless the earlier one is a server certificate from one of the roots
+    public IssuedCertificate reissueServer(
+            X509Certificate earlier, List<X509Certificate> roots, PublicKey key)
+            throws CertificateRejected {
+        SignedPath.require(List.of(earlier), roots, earlier.getNotAfter().toInstant());
         KeyUse.SERVER.require(earlier);
         try {
             return server(
-                    earlier.getPublicKey(),
+                    key,
                     String.valueOf(
                             DistinguishedName.of(earlier.getSubjectX500Principal()).commonName()),
                     Stream.ofNullable(earlier.getSubjectAlternativeNames())

@@ -2,6 +2,7 @@ package belt.pki;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.Sha256;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -126,5 +127,10 @@ public final class Pem {
         return cause == null
                 ? new BeltException.InvalidInput(PkiProblem.CERTIFICATE_UNREADABLE, what)
                 : new BeltException.InvalidInput(PkiProblem.CERTIFICATE_UNREADABLE, what, cause);
+    }
+
+    /// The SHA-256 of a certificate's PEM text.
+    public static String digest(X509Certificate certificate) {
+        return Sha256.ofText(of(certificate));
     }
 }

@@ -13,6 +13,7 @@ import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,36 @@ public final class SignedPath {
         while (!endsAtRoot(path.subList(0, length), roots, at, length == path.size())) {
             length++;
         }
+    }
+
+    /// Checks only the signature.
+    public static boolean isSignedBy(X509Certificate certificate, List<X509Certificate> issuers) {
+        for (X509Certificate issuer : issuers) {
+            try {
+                certificate.verify(issuer.getPublicKey());
+                return true;
+            } catch (GeneralSecurityException _) {
+                // Another one may have signed it.
+            }
+        }
+        return false;
+    }
+
+    /// Whether cross-signed CA certificates, oldest first, lead from the trusted roots to each of the next ones.
+    public static boolean leadsTo(
+            List<X509Certificate> trusted,
+            List<X509Certificate> crossSigned,
+            List<X509Certificate> next) {
+        var reached = new ArrayList<>(trusted);
+        for (X509Certificate each : crossSigned) {
+            if (each.getBasicConstraints() >= 0 && isSignedBy(each, reached)) {
+                reached.add(each);
+            }
+        }
+        return next.stream()
+                .allMatch(root ->
+                        reached.stream()
+                                .anyMatch(each -> each.getPublicKey().equals(root.getPublicKey())));
     }
 
     /// @param whole whether there is no longer path to try

@@ -370,16 +370,20 @@ public final class MembershipWiring {
 
     public KeyRotation keyRotation(Exclusive lock) {
         ClusterState cluster = context.cluster();
+        var managers =
+                new ManagerKeyRotation(
+                        access.apis(), access.caRotation(), access.polling(), context.out());
         return new KeyRotation(
                 rotationProgress(),
                 new RotationChecks(
                         cluster, workspace.keys(), access.apis(), openCreates(), context.out()),
-                keyRotator(lock),
+                keyRotator(managers, lock),
+                managers,
                 lock,
                 context.out());
     }
 
-    private KeyRotation.Rotator keyRotator(Exclusive lock) {
+    private KeyRotation.Rotator keyRotator(ManagerKeyRotation managers, Exclusive lock) {
         ClusterState cluster = context.cluster();
         var rollout =
                 new KeyRollout(
@@ -389,33 +393,25 @@ public final class MembershipWiring {
                         access.polling(),
                         context.limits(),
                         context.interrupts());
-        var managers =
-                new ManagerKeyRotation(
-                        access.apis(), access.caRotation(), access.polling(), context.out());
+
         var ssh =
                 new SshKeyRotation(
                         cluster, rollout, access.ssh(), workspace.providers(), context.out());
         var ca =
                 new OperatorCaRotation(
-                        cluster,
-                        workspace.keys(),
-                        rollout,
-                        access.apis(),
-                        context.environment().clock(),
-                        context.out());
-        return kind -> {
+                        cluster, workspace.keys(), rollout, context.environment().clock());
+        return (kind, catchingUp) -> {
             switch (kind) {
                 case LOG -> managers.rotateLogKey();
                 case SSH -> ssh.rotate();
                 case OPERATOR_CA -> ca.rotate();
-                case OPERATORS -> operatorReissue().run(lock);
-                case NODE_CA -> managers.rotateNodeCa();
+                case OPERATORS -> operatorReissue().run(lock, catchingUp);
+                case NODE_CA -> managers.rotateNodeCa(catchingUp);
                 case JOIN_TOKENS -> managers.rotateJoinTokens();
                 case SECRETS -> managers.rotateDataKey();
                 case MONITOR -> monitorRotation().run(lock);
                 case HTTPS -> managers.rotateHttpsKeys(rotationProgress().id());
             }
-            managers.record(kind);
         };
     }
 

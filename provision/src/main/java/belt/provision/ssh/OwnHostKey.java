@@ -3,9 +3,11 @@ package belt.provision.ssh;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.shell.ShellScript;
+import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// Gives a machine a unique SSH host key. The first boot's key came by user data, which every process on it can read,
@@ -45,30 +47,61 @@ public final class OwnHostKey {
     /// @return why it was not done; empty if it was
     public static Optional<String> make(SshSession session, SshClient client)
             throws InterruptedException {
-        SshTarget target = session.target();
-        ExecResult made = session.run(RemoteCommand.of(MAKE).root());
-        Optional<SshPublicKey> key = SshPublicKey.parse(made.stdout());
-        if (made.exitCode() != 0 || key.isEmpty()) {
-            return Optional.of(unchanged(made));
-        }
-        SshPublicKey own = key.get();
-        client.knownHosts().pin(target, own);
-        ExecResult shown = session.run(RemoteCommand.of(SHOW).root());
-        if (shown.exitCode() != 0) {
-            return Optional.of(unchanged(shown));
+        long startNanos = System.nanoTime();
+        SshPublicKey own;
+        try {
+            own = install(session, client);
+        } catch (BeltException.OperationFailed e) {
+            return Optional.of(
+                    "it keeps the SSH host key of its first boot, which its processes can read: "
+                            + e.getMessage());
         }
         // a server that never reloads must not cost the whole timeout: wait by the speed just seen
-        if (!Deadline.in(RELOAD.plus(made.took().plus(shown.took()).multipliedBy(10)))
-                .await(POLL_INTERVAL, () -> shows(client, target, own))) {
+        if (!await(session, client, own, Duration.ofNanos(10 * (System.nanoTime() - startNanos)))) {
             return Optional.of("its SSH server will present the new host key after a restart");
         }
-        client.knownHosts().succeed(target, session.hostKey(), own);
+        client.knownHosts().succeed(Map.of(session.target(), own));
         return Optional.empty();
     }
 
-    private static String unchanged(ExecResult result) {
-        return "it keeps the SSH host key of its first boot, which its processes can read: "
-                + result.stderr().strip();
+    /// Creates a key, pins it beside the old one, and tells the SSH server to load it.
+    public static SshPublicKey install(SshSession session, SshClient client)
+            throws InterruptedException {
+        SshPublicKey own =
+                SshPublicKey.parse(run(session, MAKE))
+                        .orElseThrow(() -> failure("ssh-keygen created no key"));
+        client.knownHosts().pin(session.target(), own);
+        run(session, SHOW);
+        return own;
+    }
+
+    /// Waits until the machine presents the key. It logs in again only if this session was opened with another one.
+    ///
+    /// @param extra time for a slow machine
+    public static boolean await(
+            SshSession session, SshClient client, SshPublicKey own, Duration extra)
+            throws InterruptedException {
+        return session.hostKey().equals(own)
+                || Deadline.in(RELOAD.plus(extra))
+                        .await(POLL_INTERVAL, () -> shows(client, session.target(), own));
+    }
+
+    /// Replaces the keys of other types. The machine must already present its pinned Ed25519 key.
+    public static void replaceOtherTypes(SshSession session) throws InterruptedException {
+        run(session, ShellScript.load(OwnHostKey.class, "replace-other-host-keys.sh").text());
+    }
+
+    private static String run(SshSession session, String script) throws InterruptedException {
+        ExecResult result = session.run(RemoteCommand.of(script).root());
+        if (result.exitCode() != 0) {
+            throw failure(result.stderr().strip());
+        }
+        return result.stdout();
+    }
+
+    private static BeltException failure(String reason) {
+        return new BeltException.OperationFailed(
+                SshProblem.COMMAND_FAILED, "cannot replace the host key: " + reason);
     }
 
     private static boolean shows(SshClient client, SshTarget target, SshPublicKey own)

@@ -19,6 +19,7 @@ import belt.model.NodeId;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.model.state.AccessPolicy;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -280,10 +281,13 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfEverything _ -> resyncAll();
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
                 case Change.OfClaim claim -> requestReports(volumes.affectedBy(claim));
-                case Change.OfFile _,
-                        Change.OfNetwork _,
-                        Change.OfAttached _,
-                        Change.OfResource _ -> {}
+                case Change.OfResource(_, var after) -> {
+                    if (after != null && after.kind().equals(AccessPolicy.KIND.name())) {
+                        var access = new CertificateMessage.Access(AccessPolicy.KIND.decode(after));
+                        sessions.values().forEach(session -> session.link.send(access));
+                    }
+                }
+                case Change.OfFile _, Change.OfNetwork _, Change.OfAttached _ -> {}
             }
         }
         if (changes.stream()
@@ -481,6 +485,8 @@ public final class Dispatcher implements AutoCloseable {
                         node.spec().role(),
                         managers.managers(),
                         true));
+        store.read(view -> view.find(AccessPolicy.KIND, AccessPolicy.NAME))
+                .ifPresent(policy -> link.send(new CertificateMessage.Access(policy)));
         if (hello.description().knowsOperators()) {
             link.send(new CertificateMessage.RevokedOperators(revokedOperators()));
         }

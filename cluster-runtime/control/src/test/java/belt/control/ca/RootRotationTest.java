@@ -16,13 +16,16 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.RootRotation;
 import belt.model.SigningCa;
+import belt.model.state.RootSuccession;
 import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
 import belt.store.StateLabels;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,17 +111,26 @@ class RootRotationTest {
     }
 
     @Test
-    void theNextLeaderGoesOnAndRemovingTheNodeThatIsDownEndsTheWait() {
-        rotate();
+    void theNextLeaderFinishesWithoutAWorkerThatIsDown() {
+        RootRotation rotation = rotate();
         cluster.down(two.id());
         cluster.stopLeading();
         cluster.lead();
-        renew(one);
         assertThat(stored().rotation()).isNotNull();
+        renew(one);
+        assertThat(stored().rotation()).isNull();
+        Optional<RootSuccession> proof =
+                cluster.store.read(view -> view.find(RootSuccession.KIND, RootSuccession.NAME));
+        assertThat(proof).contains(new RootSuccession(rotation.crossSigned()));
+    }
 
-        nodes.remove(two.id(), false);
-        cluster.settle();
-
+    @Test
+    void aConnectedWorkerThatNeverRenewsIsLeftBehind() {
+        rotate();
+        renew(one);
+        cluster.pass(RootRotationReconciler.STALLED.minusSeconds(1));
+        assertThat(stored().rotation()).isNotNull();
+        cluster.pass(Duration.ofSeconds(2));
         assertThat(stored().rotation()).isNull();
     }
 

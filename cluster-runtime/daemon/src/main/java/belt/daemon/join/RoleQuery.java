@@ -9,10 +9,15 @@ import belt.core.BeltException;
 import belt.daemon.config.HostPort;
 import belt.daemon.stream.Exchange;
 import belt.model.NodeId;
+import belt.pki.CertificateRejected;
 import belt.pki.CertificateRequest;
 import belt.pki.Challenge;
+import belt.pki.Member;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
+import belt.pki.PkiProblem;
+import belt.pki.SignedPath;
+import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.MemberCheck;
 import belt.transport.DialOptions;
@@ -26,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,28 +80,46 @@ public final class RoleQuery {
     /// @param managers the last known addresses of the managers, this node's included
     /// @return the leader's reply, {@link As}, {@link Removed} or {@link Refused}; empty if no leader answers
     public Optional<Word> ask(List<ManagerAddress> managers) throws InterruptedException {
+        return askAll(managers, this::word);
+    }
+
+    /// Asks for a certificate in case the node CA was replaced while this worker was away.
+    ///
+    /// @return {@link As} or {@link Refused}; empty if the CA is unchanged or no leader answers
+    public Optional<Word> askForReadmission(List<ManagerAddress> managers)
+            throws InterruptedException {
+        return askAll(managers, this::readmission);
+    }
+
+    private Optional<Word> askAll(
+            List<ManagerAddress> managers, Function<ManagerAddress, Word> question)
+            throws InterruptedException {
         var asked = new HashSet<NodeId>();
         asked.add(new NodeId(identity.get().nodeId()));
         var words = new LinkedBlockingQueue<Word>();
-        int open = ask(managers, asked, words);
+        int open = ask(managers, asked, words, question);
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (open > 0) {
             Word word = words.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (!(word instanceof Unknown(var others))) {
                 return Optional.ofNullable(word); // null after the timeout
             }
-            open += ask(others, asked, words) - 1;
+            open += ask(others, asked, words, question) - 1;
         }
         return Optional.empty();
     }
 
-    private int ask(List<ManagerAddress> managers, Set<NodeId> asked, BlockingQueue<Word> words) {
+    private int ask(
+            List<ManagerAddress> managers,
+            Set<NodeId> asked,
+            BlockingQueue<Word> words,
+            Function<ManagerAddress, Word> question) {
         int count = 0;
         for (ManagerAddress manager : managers) {
             if (asked.add(manager.nodeId())) {
                 Thread.ofVirtual()
                         .name("role of this node, " + manager.nodeId())
-                        .start(() -> words.add(word(manager)));
+                        .start(() -> words.add(question.apply(manager)));
                 count++;
             }
         }
@@ -122,6 +146,47 @@ public final class RoleQuery {
             }
         } catch (BeltException e) {
             LOG.debug("manager {} did not return this node's role: {}", manager, e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return NOTHING;
+    }
+
+    /// The manager cannot be authenticated, so the reply is. The request contains no secret.
+    private Word readmission(ManagerAddress manager) {
+        NodeIdentity own = identity.get();
+        ChainCheck<Member> ofAnotherCa =
+                chain -> {
+                    Member member = Member.of(chain.getFirst());
+                    if (!member.clusterId().equals(own.clusterId())
+                            || SignedPath.isSignedBy(chain.getFirst(), own.roots())) {
+                        throw new CertificateRejected(
+                                PkiProblem.UNTRUSTED, "the manager has no new CA of this cluster");
+                    }
+                    return member;
+                };
+        try (var exchange =
+                Exchange.open(
+                        client,
+                        new DialOptions(
+                                HostPort.of(manager.clusterFrom(site)),
+                                null,
+                                ofAnotherCa,
+                                DialOptions.DEADLINE))) {
+            return switch (exchange.ask(recovery(own), TIMEOUT)) {
+                case CertificateMessage.Readmitted reply
+                        when SignedPath.leadsTo(
+                                own.roots(),
+                                Pem.certificates(reply.crossSigned()),
+                                Pem.certificates(reply.roots())) ->
+                        new As(request.identity(reply.certificate(), reply.roots()));
+                case SessionMessage.Redirect(var others) -> new Unknown(others);
+                case SessionMessage.Removed(var text) -> new Refused(text);
+                case Message.Refusal refusal -> interpret(refusal);
+                default -> NOTHING;
+            };
+        } catch (BeltException e) {
+            LOG.debug("manager {} did not readmit this node: {}", manager, e.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

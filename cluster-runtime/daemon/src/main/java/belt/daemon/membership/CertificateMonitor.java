@@ -2,11 +2,13 @@ package belt.daemon.membership;
 
 import belt.agent.Agent;
 import belt.api.CertificateMessage;
+import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.join.RoleQuery;
 import belt.daemon.trust.ClockSurvey;
+import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
 import belt.pki.Validity;
@@ -47,6 +49,11 @@ final class CertificateMonitor implements AutoCloseable {
     private volatile String problem = "";
     private volatile Deadline nextApiRequest = Deadline.in(Duration.ZERO);
 
+    /// Requests for readmission cost the managers handshakes, so they are rare, and none is sent during a normal failover.
+    private final Backoff readmissions;
+
+    private Deadline nextReadmission;
+
     /// The term in which this manager's clock was last confirmed.
     private long confirmedTerm = -1;
 
@@ -66,6 +73,9 @@ final class CertificateMonitor implements AutoCloseable {
         this.client = client;
         this.config = config;
         this.clock = clock;
+        Duration interval = config.timers().certificateCheck();
+        this.readmissions = new Backoff(interval.dividedBy(2L * URGENCY), interval.multipliedBy(2));
+        this.nextReadmission = Deadline.in(readmissions.next());
     }
 
     void start() {
@@ -117,12 +127,35 @@ final class CertificateMonitor implements AutoCloseable {
         NodeIdentity identity = node.identity().get();
         if (agent.connected()) {
             problem = "";
+            nextReadmission = Deadline.in(config.timers().certificateCheck().multipliedBy(2));
             renewal.check();
+            node.worker().ifPresent(role -> role.access().retry());
             requestApiCertificate(now);
-        } else if (identity.period().contains(now)) {
+            return;
+        }
+        if (identity.role() == CertificateRole.WORKER && nextReadmission.passed()) {
+            requestReadmission(identity);
+        }
+        if (identity.period().contains(now) || !identity.equals(node.identity().get())) {
             problem = "";
         } else {
             recover(identity, now, leader);
+        }
+    }
+
+    private void requestReadmission(NodeIdentity identity) throws InterruptedException {
+        nextReadmission = Deadline.in(readmissions.next());
+        var query = new RoleQuery(client, node.identity(), clock, config.site());
+        switch (query.askForReadmission(agent.managers()).orElse(null)) {
+            case RoleQuery.As(var renewed) -> {
+                LOG.info("the cluster's CA was replaced while this node was away");
+                node.changes().recovered(identity, renewed).join();
+            }
+            case RoleQuery.Refused(var why) ->
+                    LOG.warn(
+                            "the cluster has a new CA and does not readmit this node: {}; run belt repair NODE",
+                            why);
+            case null, default -> {}
         }
     }
 

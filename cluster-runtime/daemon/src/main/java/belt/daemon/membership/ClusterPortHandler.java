@@ -220,6 +220,8 @@ public final class ClusterPortHandler implements StreamListener {
                         link.send(trust.status(link.nodeId()));
                         trust.recovery().record(link.nodeId(), report);
                     });
+            case CertificateMessage.ApiKeyRequest request ->
+                    aside(() -> link.send(trust.issuer().rekey(request)));
             case CertificateMessage.MemberQuery(var node) ->
                     aside(() -> link.send(trust.status(node)));
             case CertificateMessage.ApiCertificate present ->

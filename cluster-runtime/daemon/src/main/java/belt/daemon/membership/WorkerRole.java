@@ -33,10 +33,13 @@ import belt.core.Deadline;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.HostPort;
+import belt.daemon.trust.AccessFollower;
 import belt.daemon.trust.MemberLookup;
+import belt.daemon.trust.RetiredSshKeys;
 import belt.model.ManagerPeer;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.pki.Pem;
 import belt.raft.RaftStatus;
 import belt.transport.StreamClient;
 import java.io.IOException;
@@ -75,6 +78,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final MemberLookup members = new MemberLookup(this::send);
     private final UsageReporter usage;
     private final UsageTotals totals;
+    private final AccessFollower access;
     private final QueryResponder queries;
     private final Optional<SpotNotices> spot;
     private final WarningReporter warnings;
@@ -118,6 +122,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
         this.queries = new QueryResponder(config.apiSocket(), this::send);
+        this.access =
+                new AccessFollower(
+                        owner.apiTls(),
+                        keys -> RetiredSshKeys.remove(config, keys),
+                        this::send,
+                        clock);
         this.totals = new UsageTotals(agent::running, meter);
         this.warnings =
                 new WarningReporter(
@@ -202,6 +212,10 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         return agent;
     }
 
+    AccessFollower access() {
+        return access;
+    }
+
     public UsageTotals totals() {
         return totals;
     }
@@ -245,7 +259,10 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         owner.identity()
                 .find()
                 .ifPresent(own ->
-                        agent.send(new CertificateMessage.CertificateReport(own.notBefore())));
+                        agent.send(
+                                new CertificateMessage.CertificateReport(
+                                        own.notBefore(),
+                                        Pem.digest(own.credentials().certificate()))));
     }
 
     /// Why the node's certificate keeps it out of the cluster; empty if it does not.
@@ -408,6 +425,9 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void received(Message message) {
+        if (access.handle(message)) {
+            return;
+        }
         switch (message) {
             case CertificateMessage.RenewReply reply -> {
                 owner.keyring().learnLogKey(reply.logKey());

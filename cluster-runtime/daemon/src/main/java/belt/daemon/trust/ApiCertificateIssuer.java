@@ -6,8 +6,11 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.http.json.JsonBodies;
 import belt.model.StoredResource;
+import belt.model.state.AccessPolicy;
 import belt.model.state.MirrorPart;
 import belt.pki.CertificateRejected;
+import belt.pki.CertificateRequest;
+import belt.pki.Challenge;
 import belt.pki.OperatorCa;
 import belt.pki.Pem;
 import belt.pki.Validity;
@@ -17,6 +20,7 @@ import belt.store.Store;
 import belt.store.SystemState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,6 +53,39 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
             return failure(String.valueOf(e.getMessage()));
         } catch (IOException | ApiError _) { // the parser's message could quote a key
             return failure("the cluster's copy of the operator CA is damaged");
+        }
+    }
+
+    /// Certifies a new key during a rotation of the operator CA. The node proves its names with its current certificate and key.
+    public CertificateMessage.ApiKeyReply rekey(CertificateMessage.ApiKeyRequest request) {
+        AccessPolicy.Api policy =
+                store.read(view -> view.find(AccessPolicy.KIND, AccessPolicy.NAME))
+                        .orElse(AccessPolicy.NONE)
+                        .api();
+        try {
+            X509Certificate current = Pem.certificates(request.certificate()).getFirst();
+            if (!new Challenge(request.request())
+                    .isAnsweredBy(current.getPublicKey(), request.signature())) {
+                return new CertificateMessage.ApiKeyReply(
+                        "", "the request is not signed with the certificate's key");
+            }
+            var ca =
+                    OperatorCa.of(
+                            policy.issuer(),
+                            Secret.of(mirroredKeys().getOrDefault(KEY, "")),
+                            clock);
+            return new CertificateMessage.ApiKeyReply(
+                    ca.reissueServer(
+                                    current,
+                                    Pem.certificates(policy.roots() + policy.former()),
+                                    CertificateRequest.requestedKey(request.request()))
+                            .pem(),
+                    "");
+        } catch (BeltException | CertificateRejected e) {
+            return new CertificateMessage.ApiKeyReply("", String.valueOf(e.getMessage()));
+        } catch (IOException | ApiError _) {
+            return new CertificateMessage.ApiKeyReply(
+                    "", "the cluster's copy of the operator CA is damaged");
         }
     }
 

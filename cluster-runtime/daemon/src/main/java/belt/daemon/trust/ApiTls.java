@@ -16,6 +16,7 @@ import belt.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -39,6 +40,7 @@ public final class ApiTls {
     private record FileVersion(@Nullable Object inode, FileTime modified, long size) {}
 
     private final Path certificate;
+    private final Path nextCertificate;
     private final Path key;
     private final Path roots;
     private List<FileVersion> versions = List.of();
@@ -46,6 +48,7 @@ public final class ApiTls {
 
     public ApiTls(Path folder) {
         this.certificate = folder.resolve("server.pem");
+        this.nextCertificate = folder.resolve("server.pem.next");
         this.key = folder.resolve("server-key.pem");
         this.roots = folder.resolve("ca.pem");
     }
@@ -60,6 +63,9 @@ public final class ApiTls {
     /// @throws BeltException if they have never been usable
     public synchronized Material current() {
         try {
+            if (material == null) {
+                finishReplacement();
+            }
             List<FileVersion> found = List.of(version(certificate), version(key), version(roots));
             if (material == null || !found.equals(versions)) {
                 material =
@@ -77,6 +83,37 @@ public final class ApiTls {
             }
             LOG.debug("keeping the previous TLS files of the API: {}", e.getMessage());
             return material;
+        }
+    }
+
+    /// Replaces the trusted roots.
+    synchronized void trust(String pem) {
+        try {
+            AtomicFile.of(roots).withMode("rw-r--r--").write(pem);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /// Replaces the key and the certificate. After a crash between the two, the next start finishes the replacement.
+    synchronized void replace(Credentials next) {
+        try {
+            AtomicFile.of(nextCertificate).withMode("rw-r--r--").write(Pem.of(next.chain()));
+            AtomicFile.of(key).withMode("rw-------").write(Pem.of(next.key()).reveal());
+            Files.move(nextCertificate, certificate, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private void finishReplacement() throws IOException {
+        if (Files.isRegularFile(nextCertificate)) {
+            try {
+                Credentials.of(Files.readString(nextCertificate), Secret.of(Files.readString(key)));
+                Files.move(nextCertificate, certificate, StandardCopyOption.ATOMIC_MOVE);
+            } catch (BeltException.InvalidInput _) {
+                // The key was not replaced, so the old certificate still matches it.
+            }
         }
     }
 

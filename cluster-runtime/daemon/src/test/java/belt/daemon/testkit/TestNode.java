@@ -16,6 +16,9 @@ import belt.http.server.ApiHandler;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
+import belt.model.state.NodeCertificate;
+import belt.pki.Pem;
+import belt.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -314,5 +317,16 @@ public final class TestNode {
     @Override
     public String toString() {
         return name;
+    }
+
+    /// Waits until the managers have stored which certificate this node uses.
+    public void awaitCertificateRecorded(Store store) {
+        String digest = Pem.digest(membership().identity().get().credentials().certificate());
+        Await.until(
+                "the certificate is recorded",
+                () ->
+                        store.read(view -> view.find(NodeCertificate.KIND, id()))
+                                .filter(each -> each.digest().equals(digest))
+                                .isPresent());
     }
 }

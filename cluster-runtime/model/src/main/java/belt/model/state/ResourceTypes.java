@@ -20,6 +20,7 @@ import java.util.Optional;
 public final class ResourceTypes {
     public static final List<ResourceType<?>> ALL =
             List.of(
+                    AccessPolicy.KIND,
                     AcmeAccount.KIND,
                     AcmeOrder.KIND,
                     AlertDelivery.KIND,
@@ -47,6 +48,7 @@ public final class ResourceTypes {
                     PortUse.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
+                    RootSuccession.KIND,
                     SnapshotPage.KIND,
                     StackReleases.KIND);
 

@@ -28,10 +28,15 @@ public record OperatorRegistry(
     }
 
     Issued issue(Operator operator, Duration validity) {
+        return issue(operator, validity, clock.instant());
+    }
+
+    /// @param made the start of the lifetime that a renewal repeats; in the past if the certificate replaces another one
+    Issued issue(Operator operator, Duration validity, Instant made) {
         OperatorCa ca = keys.operatorCa();
         var pair = OperatorCa.newKeyPair();
         var issued = ca.client(pair.getPublic(), operator, validity);
-        manager.operators().add(describe(issued.chain().getFirst(), operator, clock.instant()));
+        manager.operators().add(describe(issued.chain().getFirst(), operator, made));
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put("ca.pem", ascii(ca.rootPem()));
         files.put("key.pem", ascii(Pem.of(pair.getPrivate()).reveal()));

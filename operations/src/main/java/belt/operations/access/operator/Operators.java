@@ -43,10 +43,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The operators of a cluster: makes their certificates here, and tells the cluster of them, so
@@ -106,16 +108,41 @@ public final class Operators {
     public Made create(Operator operator, Duration validity, Exclusive lock)
             throws InterruptedException {
         checkName(operator.name());
+        return write(
+                operator,
+                () -> registry.issue(operator, validity),
+                lock,
+                () -> deliverKey(operator));
+    }
+
+    /// Replaces a certificate with one that has the same dates. An admin's SSH key is delivered when the old one is revoked.
+    public Made reissue(OperatorSummary old, Exclusive lock) throws InterruptedException {
+        var operator =
+                new Operator(old.name(), OperatorRole.valueOf(old.role().toUpperCase(Locale.ROOT)));
+        return write(
+                operator,
+                () ->
+                        registry.issue(
+                                operator,
+                                Duration.between(clock.instant(), old.expires()),
+                                old.made()),
+                lock,
+                () -> {});
+    }
+
+    private Made write(
+            Operator operator, Supplier<Issued> issuer, Exclusive lock, Exclusive.Action delivery)
+            throws InterruptedException {
         OperatorFolder folder = folders.apply(operator.name());
         if (operator.role() != OperatorRole.ADMIN) {
-            folder.write(registry.issue(operator, validity).files());
+            folder.write(issuer.get().files());
             return new Made(folder.path(), folder.certificates());
         }
 
         SshKeyPair key = SshKeyPair.generate(operator.name());
         Issued admin =
                 lock.get(() -> {
-                    Issued issued = registry.issue(operator, validity);
+                    Issued issued = issuer.get();
                     cluster.markShared();
                     var keys = new AdminKeys(cluster);
                     keys.add(
@@ -125,23 +152,27 @@ public final class Operators {
                                     issued.certificate().getNotAfter().toInstant(),
                                     key.publicLine()));
 
-                    Map<String, BeltException> failed =
-                            keyDelivery.deliver(
-                                    running(keys.lacking(cluster.inventory().machines())));
-                    if (!failed.isEmpty()) {
-                        out.warn(
-                                Risks.named(List.copyOf(failed.keySet()))
-                                        + ": the SSH key of "
-                                        + operator.name()
-                                        + " is not installed ("
-                                        + failed.values().iterator().next().getMessage()
-                                        + "); using the cluster's key instead");
-                    }
+                    delivery.run();
                     return issued;
                 });
         folder.writeForAdmin(
                 admin.files(), key); // once the mirror has all that the folder begins with
         return new Made(folder.path(), folder.certificates());
+    }
+
+    private void deliverKey(Operator operator) throws InterruptedException {
+        var keys = new AdminKeys(cluster);
+        Map<String, BeltException> failed =
+                keyDelivery.deliver(running(keys.lacking(cluster.inventory().machines())));
+        if (!failed.isEmpty()) {
+            out.warn(
+                    Risks.named(List.copyOf(failed.keySet()))
+                            + ": the SSH key of "
+                            + operator.name()
+                            + " is not installed ("
+                            + failed.values().iterator().next().getMessage()
+                            + "); using the cluster's key instead");
+        }
     }
 
     /// Issues a certificate as a credential, and writes no file. The operator's earlier ones stay valid.
@@ -311,10 +342,17 @@ public final class Operators {
             return;
         }
         lock.run(() -> {
+            List<String> retired =
+                    keys.all().stream()
+                            .filter(key -> ended.contains(key.serial()))
+                            .map(key -> key.key().substring(key.key().indexOf(' ') + 1))
+                            .toList();
             keys.remove(ended);
 
             Map<String, BeltException> failed =
-                    keyDelivery.deliver(running(keys.outdated(cluster.inventory().machines())));
+                    keyDelivery.deliver(running(keys.lacking(cluster.inventory().machines())));
+            // After the delivery, so that nodes and logins do not edit the same file at once.
+            manager.operators().changePolicy(policy -> policy.revokingSshKeys(retired));
             var byReason = new LinkedHashMap<String, List<String>>();
             List<Machine> left = keys.outdated(cluster.inventory().machines());
             for (Machine machine : left) {

@@ -44,12 +44,11 @@ public final class SshCredentials {
             identities.add(new SshIdentity.KeyFile(cluster.sshKey(), null));
         }
         StagedKeys staged = StagedKeys.ssh(cluster);
-        if (staged.isActivated()) {
-            staged.previous()
-                    .forEach(pair ->
-                            identities.add(
-                                    new SshIdentity.InMemory(
-                                            "the previous cluster key", pair.privateText())));
+        for (StagedKeys.Pair pair : staged.retained()) {
+            if (staged.isActivated() || !staged.previous().contains(pair)) {
+                identities.add(
+                        new SshIdentity.InMemory("the previous cluster key", pair.privateText()));
+            }
         }
         if (cluster.isPersonal() && !new AdminKeys(cluster).ownOpens(machines)) {
             lentKeys.find(LentKeys.SSH_KEY)

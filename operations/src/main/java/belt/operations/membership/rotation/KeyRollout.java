@@ -1,24 +1,45 @@
 package belt.operations.membership.rotation;
 
+import belt.client.AccessStatus;
+import belt.client.NodeQuery;
+import belt.client.NodeSummary;
+import belt.client.SessionClient;
+import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.Deadline;
 import belt.core.Outcome;
 import belt.core.StopRequest;
+import belt.model.NodeState;
 import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
+import belt.model.state.AccessPolicy;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.SshFanout;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.cluster.StagedKeys;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import belt.provision.ssh.connect.SshProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Distributes a key of the owner's folder to machines, the mirror and the autoscaler. The caller holds the cluster's lock.
@@ -29,12 +50,20 @@ public final class KeyRollout {
         void on(Machine machine, SshSession session) throws InterruptedException;
     }
 
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+
+    /// Nodes are given up once none of them has finished for this long.
+    private static final Duration STALLED = Duration.ofSeconds(30);
+
     private final ClusterState cluster;
     private final ClusterSsh ssh;
     private final Apis apis;
     private final Polling polling;
     private final Limits limits;
     private final StopRequest stop;
+
+    /// Each machine that is down costs its timeout only once in a command.
+    private final Map<String, BeltException> unreachable = new HashMap<>();
 
     public KeyRollout(
             ClusterState cluster,
@@ -56,23 +85,110 @@ public final class KeyRollout {
         return staged.stage(generator, MirroredFolder.fetch(apis.manager().client())::findFile);
     }
 
-    /// Returns only if the work has succeeded on every machine.
-    ///
-    /// @param failure completes "2 of 5 nodes"
-    void onAll(List<Machine> machines, String failure, Work work) throws InterruptedException {
-        List<Outcome<Machine>> outcomes =
-                new SshFanout(limits, stop, ssh.client(machines), 1)
+    MachineNodes nodes() throws InterruptedException {
+        return apis.machineNodes(apis.manager().client().nodes().list());
+    }
+
+    /// All machines, or only those that an earlier run has missed.
+    List<Machine> remaining(StagedKeys staged) {
+        Optional<Set<String>> missed = staged.findMissed();
+        return cluster.inventory().machines().stream()
+                .filter(machine -> missed.isEmpty() || missed.get().contains(machine.name()))
+                .toList();
+    }
+
+    Map<String, BeltException> overSsh(List<Machine> machines, Work work)
+            throws InterruptedException {
+        return machines.isEmpty() ? Map.of() : overSsh(ssh.client(machines), machines, work);
+    }
+
+    /// @return the failures by machine name
+    Map<String, BeltException> overSsh(SshClient client, List<Machine> machines, Work work)
+            throws InterruptedException {
+        var failures = new LinkedHashMap<String, BeltException>();
+        var tried = new ArrayList<Machine>();
+        for (Machine machine : machines) {
+            BeltException earlier = unreachable.get(machine.name());
+            if (earlier == null) {
+                tried.add(machine);
+            } else {
+                failures.put(machine.name(), earlier);
+            }
+        }
+        SshFanout.Result<Machine> result =
+                new SshFanout(limits, stop, client, 1)
                         .run(
-                                machines,
+                                tried,
                                 (machine, session) -> {
                                     work.on(machine, session);
                                     return machine;
                                 },
                                 _ -> false,
-                                _ -> {})
-                        .outcomes();
+                                _ -> {});
         stop.check();
-        OutcomeSummary.require(outcomes, failure);
+        for (Outcome<Machine> outcome : result.outcomes()) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
+                failures.put(name, problem);
+                if (problem instanceof BeltException.Unreachable
+                        && problem.code() != SshProblem.AUTH_REFUSED) {
+                    unreachable.put(name, problem);
+                }
+            }
+        }
+        result.untouched()
+                .forEach(name ->
+                        failures.put(
+                                name,
+                                RotationChecks.blocked(
+                                        "not attempted, because other machines failed")));
+        return failures;
+    }
+
+    /// @return the policy's revision; 0 if the managers are too old to store it
+    long publish(UnaryOperator<AccessPolicy> change) throws InterruptedException {
+        var revision = new AtomicLong();
+        apis.changeThroughElections(
+                "the managers have the new access policy",
+                manager ->
+                        manager.operators()
+                                .changePolicy(change)
+                                .ifPresent(stored -> revision.set(stored.revision())));
+        return revision.get();
+    }
+
+    /// Asks the nodes through the leader until they have applied a revision.
+    ///
+    /// @return the API certificates of those that have, under the same names
+    Map<String, String> awaitApplied(Map<String, NodeSummary> nodes, long revision)
+            throws InterruptedException {
+        var pending = new HashMap<String, SessionClient.Question<AccessStatus>>();
+        nodes.forEach((name, node) -> {
+            if (revision > 0 && node.state() != NodeState.DOWN) {
+                pending.put(name, new SessionClient.Question<>(node.id(), NodeQuery.access()));
+            }
+        });
+        var certificates = new HashMap<String, String>();
+        var stalled = new AtomicReference<>(Deadline.in(STALLED));
+        polling.until(() -> {
+            var answers = apis.manager().client().sessions().ask(pending, QUERY_TIMEOUT);
+            // Older nodes are not asked.
+            pending.keySet().retainAll(answers.keySet());
+            answers.forEach((name, answer) -> {
+                if (answer.outcome() instanceof Outcome.Done<AccessStatus>(_, var status)) {
+                    if (status.revision() >= revision) {
+                        pending.remove(name);
+                        stalled.set(Deadline.in(STALLED));
+                        if (status.error().isEmpty()) {
+                            certificates.put(name, status.certificate());
+                        }
+                    }
+                } else if (unreachable.containsKey(name)) {
+                    pending.remove(name);
+                }
+            });
+            return pending.isEmpty() || Objects.requireNonNull(stalled.get()).passed();
+        });
+        return certificates;
     }
 
     /// Waits until the lease has sent the new key, so that the cluster has it before the old one stops working.

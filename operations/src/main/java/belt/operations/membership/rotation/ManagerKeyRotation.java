@@ -65,10 +65,17 @@ public final class ManagerKeyRotation {
     }
 
     /// A rotation that is already running is finished first, because its CA may be in a backup too.
-    public void rotateNodeCa() throws InterruptedException {
-        if (apis.manager().client().cluster().inspect().rotatingCa()) {
+    ///
+    /// @param catchingUp whether to only check the workers that missed the last rotation
+    public void rotateNodeCa(boolean catchingUp) throws InterruptedException {
+        if (catchingUp) {
             caRotation.await(Progress.NONE);
+            return;
         }
+        polling.require(
+                "the running CA rotation has finished",
+                CoreProblem.DEADLINE,
+                () -> !apis.manager().client().cluster().inspect().rotatingCa());
         if (!apis.manager().client().cluster().inspect().spec().externalCas().isEmpty()) {
             out.warn(
                     "the nodes' CA is external and is not replaced; use belt swarm ca --rotate if its key has leaked");

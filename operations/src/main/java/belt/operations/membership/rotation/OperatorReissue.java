@@ -9,14 +9,10 @@ import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
-import belt.pki.Operator;
-import belt.pki.OperatorRole;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,8 +45,15 @@ public final class OperatorReissue {
         this.out = out;
     }
 
-    /// New certificates come first, so that a repeated run still finds every operator. Roles and expiry dates stay the same.
-    public void run(Exclusive lock) throws InterruptedException {
+    /// New certificates come first, so that a repeated run still finds every operator. Roles and lifetimes stay the same.
+    ///
+    /// @param catchingUp whether to only update the machines that missed the last rotation
+    public void run(Exclusive lock, boolean catchingUp) throws InterruptedException {
+        operators.revoke(catchingUp ? List.of() : reissue(lock), lock);
+    }
+
+    /// @return the certificates that were replaced
+    private List<OperatorSummary> reissue(Exclusive lock) throws InterruptedException {
         Instant now = clock.instant();
         List<OperatorSummary> old =
                 manager.operators().list().stream()
@@ -61,17 +64,7 @@ public final class OperatorReissue {
                 .filter(each -> each.isValid(now))
                 .forEach(each -> newest.put(each.name(), each));
         for (OperatorSummary each : newest.values()) {
-            var operator =
-                    new Operator(
-                            each.name(),
-                            OperatorRole.valueOf(each.role().toUpperCase(Locale.ROOT)));
-            Path folder =
-                    operators
-                            .create(
-                                    operator,
-                                    Duration.between(clock.instant(), each.expires()),
-                                    lock)
-                            .folder();
+            Path folder = operators.reissue(each, lock).folder();
             out.warn(
                     "operator "
                             + each.name()
@@ -81,8 +74,8 @@ public final class OperatorReissue {
                             + folder);
         }
         lock.run(this::dropUnlistedKeys);
-        operators.revoke(old, lock);
         lock.run(this::reissueMonitor);
+        return old;
     }
 
     /// A restored cluster does not list the admins that were created after its backup, but machines still accept their SSH keys.

@@ -12,7 +12,6 @@ import belt.operations.membership.tracking.OpenCreates;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.OperateProblem;
-import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.ClusterState;
@@ -51,6 +50,16 @@ public final class RotationChecks {
             if (!node.waits()) {
                 requireReady(kinds, node, nodes.findMachine(node).isPresent());
             }
+        }
+        List<String> unknown =
+                nodes.all().stream()
+                        .filter(node -> !node.waits() && nodes.findMachine(node).isEmpty())
+                        .map(NodeSummary::hostname)
+                        .toList();
+        if (!unknown.isEmpty() && kinds.contains(KeyKind.SSH)) {
+            out.warn(
+                    "belt cannot check the SSH keys of nodes that are not in the local inventory: "
+                            + Risks.named(unknown));
         }
         warnOfImportedMachines(kinds);
         if (kinds.contains(KeyKind.LOG) && settings.spec().autoLockManagers()) {
@@ -100,7 +109,7 @@ public final class RotationChecks {
 
     private void requireReady(Set<KeyKind> kinds, NodeSummary node, boolean inInventory) {
         boolean affected =
-                kinds.contains(KeyKind.OPERATOR_CA)
+                kinds.contains(KeyKind.OPERATOR_CA) && node.ready()
                         || node.manager()
                                 && (kinds.contains(KeyKind.LOG)
                                         || kinds.contains(KeyKind.SECRETS)
@@ -113,9 +122,11 @@ public final class RotationChecks {
                     .withRemedy("belt upgrade");
         }
         if (node.state() == NodeState.DOWN
+                && node.manager()
                 && (kinds.contains(KeyKind.NODE_CA)
-                        || node.manager() && kinds.contains(KeyKind.LOG))) {
-            throw blocked("node " + node.hostname() + " is down and would keep the old keys")
+                        || kinds.contains(KeyKind.OPERATOR_CA)
+                        || kinds.contains(KeyKind.LOG))) {
+            throw blocked("manager " + node.hostname() + " is down and would keep the old keys")
                     .withDetail("start it or remove it from the cluster")
                     .withRemedy("belt doctor " + node.hostname());
         }
@@ -124,12 +135,6 @@ public final class RotationChecks {
                 && (kinds.contains(KeyKind.LOG) || kinds.contains(KeyKind.OPERATOR_CA))) {
             throw blocked("manager " + node.hostname() + " is not in the local inventory")
                     .withRemedy("belt ls --refresh");
-        }
-        if (!inInventory && kinds.stream().anyMatch(KeyKind::needsOwner)) {
-            out.warn(
-                    "node "
-                            + node.hostname()
-                            + " is not in the local inventory: its authorized_keys and API certificates do not change");
         }
     }
 
@@ -144,16 +149,6 @@ public final class RotationChecks {
         if (!owners.isEmpty()) {
             keys.requireNotRetired(LentKeys.SSH_KEY);
             keys.requireNotRetired(LentKeys.CA_KEY);
-            List<String> stopped =
-                    cluster.inventory().machines().stream()
-                            .filter(StoppedMachines::isRecorded)
-                            .map(Machine::name)
-                            .toList();
-            if (!stopped.isEmpty()) {
-                throw blocked("stopped machines would keep the old keys: " + Risks.named(stopped))
-                        .withDetail("start or remove them")
-                        .withRemedy("belt start " + String.join(" ", stopped));
-            }
         }
         List<ClusterOperation> open = creates.list();
         if (!open.isEmpty() && (!owners.isEmpty() || kinds.contains(KeyKind.NODE_CA))) {

@@ -16,14 +16,22 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
     /// After this time, a request for all keys is a new request and not a continuation.
     private static final Duration CONTINUATION = Duration.ofDays(1);
 
+    static final String RESUME = "belt cluster rotate-keys --resume";
+
     private static final String STARTED = "rotation/started";
     private static final String FILE = "rotation/progress";
     private static final String PENDING = "pending ";
     private static final String DONE = "done ";
+    private static final String PARTIAL = "partial ";
 
     /// Empty unless a rotation is unfinished.
     public Set<KeyKind> pending() {
         return read(PENDING);
+    }
+
+    /// The keys that were replaced, but not on every machine.
+    Set<KeyKind> partial() {
+        return read(PARTIAL);
     }
 
     private Set<KeyKind> done() {
@@ -46,11 +54,16 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
 
     /// Empty unless a rotation is unfinished.
     public Optional<String> findWarning() {
-        return pending().isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "a key rotation is unfinished and old keys are still valid; continue it with: "
-                                + command());
+        if (pending().isEmpty()) {
+            return partial().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "some machines missed a key rotation; once they are back or removed, run: "
+                                    + RESUME);
+        }
+        return Optional.of(
+                "a key rotation is unfinished and old keys are still valid; continue it with: "
+                        + command());
     }
 
     /// The command that finishes the rotation.
@@ -58,19 +71,40 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         return "belt cluster rotate-keys " + KeyKind.words(pending(), " ");
     }
 
-    /// The keys to rotate.
-    ///
-    /// @param named empty for all keys that the unfinished rotation has not replaced
-    Set<KeyKind> select(Set<KeyKind> named) {
-        Set<KeyKind> all = EnumSet.allOf(KeyKind.class);
-        all.removeIf(kind -> named.isEmpty() ? done().contains(kind) : !named.contains(kind));
-        if (all.contains(KeyKind.OPERATOR_CA)) {
-            all.add(KeyKind.OPERATORS);
+    /// @param all the keys of a run
+    /// @param catchingUp those that are only delivered to the machines that missed them
+    record Selection(Set<KeyKind> all, Set<KeyKind> catchingUp) {
+        Set<KeyKind> replaced() {
+            return all.stream()
+                    .filter(kind -> !catchingUp.contains(kind))
+                    .collect(Collectors.toSet());
         }
-        return all;
     }
 
+    /// @param named empty for all keys that the unfinished rotation has not replaced
+    Selection select(Set<KeyKind> named, KeyRotation.Mode mode) {
+        Set<KeyKind> all = named.isEmpty() ? EnumSet.allOf(KeyKind.class) : EnumSet.copyOf(named);
+        Set<KeyKind> catchingUp = partial();
+        if (mode == KeyRotation.Mode.RESUME) {
+            all.removeIf(kind -> !catchingUp.contains(kind) && !pending().contains(kind));
+        } else if (mode == KeyRotation.Mode.RESTART || !isRecent()) {
+            catchingUp.clear();
+        } else if (named.isEmpty()) {
+            all.removeAll(done());
+        }
+        if (all.contains(KeyKind.OPERATOR_CA) && !catchingUp.contains(KeyKind.OPERATOR_CA)) {
+            all.add(KeyKind.OPERATORS);
+            catchingUp.remove(KeyKind.OPERATORS);
+        }
+        catchingUp.retainAll(all);
+        return new Selection(all, catchingUp);
+    }
+
+    /// @param requested the keys to replace
     void begin(Set<KeyKind> requested) {
+        if (requested.isEmpty()) {
+            return;
+        }
         discardFinishedKeys();
         Set<KeyKind> pending = pending();
         Set<KeyKind> done = done();
@@ -79,35 +113,56 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
             cluster.writePrivate(STARTED, (clock.millis() + "\n").getBytes(StandardCharsets.UTF_8));
         }
         pending.addAll(requested);
-        save(pending, done);
+        Set<KeyKind> partial = partial();
+        partial.removeAll(requested);
+        save(pending, partial, done);
+        requested.forEach(kind -> findStaged(kind).ifPresent(StagedKeys::supersede));
     }
 
-    void finish(KeyKind kind) {
+    /// @param everywhere false if some machines were missed
+    void finish(KeyKind kind, boolean everywhere) {
         Set<KeyKind> pending = pending();
+        Set<KeyKind> partial = partial();
         Set<KeyKind> done = done();
         pending.remove(kind);
-        done.add(kind);
-        save(pending, done);
+        partial.remove(kind);
+        (everywhere ? done : partial).add(kind);
+        save(pending, partial, done);
         discardFinishedKeys();
     }
 
+    /// Whether a step that failed on some machines stopped before it had replaced the key on the others.
+    boolean isHalfway(KeyKind kind) {
+        return findStaged(kind).filter(staged -> staged.findMissed().isEmpty()).isPresent();
+    }
+
+    boolean isOpen(KeyKind kind) {
+        return pending().contains(kind) || partial().contains(kind);
+    }
+
+    private Optional<StagedKeys> findStaged(KeyKind kind) {
+        return switch (kind) {
+            case SSH -> Optional.of(StagedKeys.ssh(cluster));
+            case OPERATOR_CA -> Optional.of(StagedKeys.operatorCa(cluster));
+            default -> Optional.empty();
+        };
+    }
+
     private void discardFinishedKeys() {
-        if (!pending().contains(KeyKind.SSH)) {
-            StagedKeys.ssh(cluster).discard();
-        }
-        if (!pending().contains(KeyKind.OPERATOR_CA)) {
-            StagedKeys.operatorCa(cluster).discard();
+        for (KeyKind kind : KeyKind.values()) {
+            findStaged(kind).filter(_ -> !isOpen(kind)).ifPresent(StagedKeys::discard);
         }
     }
 
-    private void save(Set<KeyKind> pending, Set<KeyKind> done) {
-        if (pending.isEmpty()) {
+    private void save(Set<KeyKind> pending, Set<KeyKind> partial, Set<KeyKind> done) {
+        if (pending.isEmpty() && partial.isEmpty()) {
             cluster.delete(FILE);
             cluster.delete(STARTED);
         } else {
             cluster.writePrivate(
                     FILE,
-                    (lines(DONE, done) + lines(PENDING, pending)).getBytes(StandardCharsets.UTF_8));
+                    (lines(DONE, done) + lines(PARTIAL, partial) + lines(PENDING, pending))
+                            .getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -1,9 +1,12 @@
 package belt.operations.membership.rotation;
 
+import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.core.shell.ShellScript;
+import belt.core.shell.AuthorizedKeysEdit;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.MissedMachines;
 import belt.operations.workspace.cluster.StagedKeys;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risks;
@@ -15,26 +18,28 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshProblem;
+import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.KeyFiles;
 import belt.provision.ssh.key.SshIdentity;
 import belt.provision.ssh.key.SshKeyPair;
 import belt.provision.ssh.key.SshPublicKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Replaces the cluster's SSH key and the keys of imported machines. No old key is removed until a login with the new key has
-/// succeeded on every machine that accepts an old one.
+/// Replaces the cluster's SSH key and the keys of imported machines. A first login adds the new key, and a second one, with
+/// only the new key, removes the old ones. The old keys stay in the cluster directory as long as a machine may need them.
 public final class SshKeyRotation {
-    private static final ShellScript EDIT =
-            ShellScript.load(SshKeyRotation.class, "edit-authorized-keys.sh");
-    private static final ShellScript ALL_ACCOUNTS =
-            ShellScript.load(SshKeyRotation.class, "for-each-account.sh");
 
     private final ClusterState cluster;
     private final KeyRollout rollout;
@@ -57,70 +62,186 @@ public final class SshKeyRotation {
         this.staged = StagedKeys.ssh(cluster);
     }
 
+    /// @throws BeltException.PartlyFailed with the machines that were missed; the next call visits only those
     public void rotate() throws InterruptedException {
         if (staged.isActivated()) {
             staged.activate();
         }
-        StagedKeys.Pair next = rollout.stage(staged, this::generate);
-        List<Machine> machines = cluster.inventory().machines();
-        SshClient withNew =
-                ssh.probe(
-                        machines,
-                        _ -> List.of(new SshIdentity.InMemory("the new key", next.privateText())));
-        SshClient withOld = ssh.probe(machines, this::oldIdentities);
-        Set<String> ownKey = ConcurrentHashMap.newKeySet();
-        rollout.onAll(
-                machines,
-                "did not receive the new SSH key",
-                (machine, session) -> edit(session, "add", machine, next));
-        // A separate round, because one machine can be the jump host of another.
-        rollout.onAll(
-                machines,
-                "do not accept the new SSH key",
-                (machine, _) -> {
-                    if (!accepts(withNew, machine)) {
-                        requireJumpHosts(withNew, machine, next);
-                        if (accepts(withOld, machine)) {
-                            throw RotationChecks.blocked(
-                                    machine.name()
-                                            + " accepts the old SSH key from a place that belt does not edit; add this key there: "
-                                            + next.publicText().strip());
-                        }
-                        ownKey.add(machine.name());
-                    }
-                });
-        staged.activate();
-        rollout.awaitMirror(staged);
-        rollout.restartAutoscaler();
-        removeOldKeys(machines, next, ownKey);
-        removeFromProviders();
+        boolean first = staged.findMissed().isEmpty();
+        var run =
+                new Run(
+                        rollout.stage(staged, this::generate),
+                        rollout.remaining(staged),
+                        managers());
+        Map<String, BeltException> failures = rollout.overSsh(run.machines, run::addKey);
+        if (first && !failures.isEmpty() && failures.size() == run.machines.size()) {
+            throw failures.values().iterator().next();
+        }
+        failures.forEach(run.missed::add);
+        if (first) {
+            staged.activate();
+            rollout.awaitMirror(staged);
+            rollout.restartAutoscaler();
+        }
+        run.removeOldKeys();
+        if (first) {
+            removeFromProviders();
+        }
+        staged.recordMissed(run.missed.names());
+        run.missed.requireNone("the old SSH key may still work on");
     }
 
-    /// @param ownKey the machines that accept neither the old nor the new key
-    private void removeOldKeys(List<Machine> machines, StagedKeys.Pair next, Set<String> ownKey)
-            throws InterruptedException {
-        SshClient withOld = ssh.probe(machines, this::oldIdentities);
-        SshClient client = ssh.client(machines);
-        rollout.onAll(
-                machines,
-                "still accept the old SSH key",
-                (machine, session) -> {
-                    replaceDerivedHostKey(machine, session, client);
-                    edit(session, "remove", machine, next);
-                    if (!ownKey.contains(machine.name()) && accepts(withOld, machine)) {
-                        throw RotationChecks.blocked(
-                                        machine.name() + " still accepts the old SSH key")
-                                .withDetail(
-                                        "remove it from the SSH server's AuthorizedKeysFile or AuthorizedKeysCommand");
-                    }
-                    findImportedKey(machine.name())
-                            .ifPresent(file ->
-                                    cluster.delete(cluster.folder().relativize(file).toString()));
-                });
-        if (!ownKey.isEmpty()) {
-            out.warn(
-                    "your own SSH key, which belt does not rotate, is used for "
-                            + Risks.named(ownKey.stream().sorted().toList()));
+    private Set<String> managers() throws InterruptedException {
+        MachineNodes nodes = rollout.nodes();
+        return nodes.all().stream()
+                .filter(NodeSummary::manager)
+                .map(nodes::nameOf)
+                .collect(Collectors.toSet());
+    }
+
+    /// One pass over the machines.
+    private final class Run {
+        private final StagedKeys.Pair next;
+        private final List<Machine> machines;
+        private final Set<String> managers;
+        private final SshClient client;
+
+        private final List<StagedKeys.Pair> old = staged.retained();
+        private final MissedMachines missed = new MissedMachines();
+        private final Map<String, SshPublicKey> newHostKeys = new ConcurrentHashMap<>();
+        private final Map<SshTarget, SshPublicKey> presentedHostKeys = new ConcurrentHashMap<>();
+
+        Run(StagedKeys.Pair next, List<Machine> machines, Set<String> managers) {
+            this.next = next;
+            this.machines = machines;
+            this.managers = managers;
+            this.client = ssh.client(machines);
+        }
+
+        /// A manager's host key is on copies of its disk, and a first-boot key is derived from the old SSH key.
+        void addKey(Machine machine, SshSession session) throws InterruptedException {
+            edit(AuthorizedKeysEdit.ADD, machine, session);
+            String hostKey =
+                    session.run(RemoteCommand.of(List.of("cat", OwnHostKey.FILE)).root()).stdout();
+            if (managers.contains(machine.name()) || OwnHostKey.isDue(Optional.of(hostKey))) {
+                newHostKeys.put(machine.name(), OwnHostKey.install(session, client));
+            } else {
+                // An interrupted run leaves the old key pinned beside the new one.
+                List<SshPublicKey> pinned = client.knownHosts().keysOf(session.target());
+                SshPublicKey.parse(hostKey)
+                        .filter(own ->
+                                pinned.contains(own)
+                                        && pinned.stream()
+                                                        .filter(each ->
+                                                                each.type().equals(own.type()))
+                                                        .count()
+                                                > 1)
+                        .ifPresent(own -> newHostKeys.put(machine.name(), own));
+            }
+        }
+
+        void removeOldKeys() throws InterruptedException {
+            SshClient withNew =
+                    ssh.probe(
+                            machines,
+                            _ ->
+                                    List.of(
+                                            new SshIdentity.InMemory(
+                                                    "the new key", next.privateText())));
+            SshClient withOld = ssh.probe(machines, name -> oldIdentities(old, name));
+            var refusing = new TreeSet<String>();
+            rollout.overSsh(
+                            withNew,
+                            select(name -> !missed.contains(name)),
+                            (machine, session) -> finish(machine, session, withNew, withOld))
+                    .forEach((name, problem) -> {
+                        if (problem.code() == SshProblem.AUTH_REFUSED) {
+                            refusing.add(name);
+                        } else {
+                            missed.add(name, problem);
+                        }
+                    });
+            Map<String, BeltException> dependOnOld =
+                    rollout.overSsh(
+                            select(refusing::contains),
+                            (machine, session) -> {
+                                requireJumpHosts(withNew, machine, next);
+                                if (accepts(withOld, machine)) {
+                                    throw RotationChecks.blocked(
+                                            machine.name()
+                                                    + " accepts the old SSH key from a place that belt does not edit; add this key there: "
+                                                    + next.publicText().strip());
+                                }
+                                finish(machine, session, client, withOld);
+                            });
+            dependOnOld.forEach(missed::add);
+            client.knownHosts().succeed(presentedHostKeys);
+            // Nodes replace the key without testing a login, which is unsafe if a server rejects
+            // it.
+            if (dependOnOld.isEmpty()) {
+                rollout.publish(policy -> policy.replacingSshKeys(oldKeys(), newKey()));
+            }
+            refusing.removeAll(dependOnOld.keySet());
+            if (!refusing.isEmpty()) {
+                out.warn(
+                        "your own SSH key, which belt does not rotate, is used for "
+                                + Risks.named(List.copyOf(refusing)));
+            }
+        }
+
+        private void finish(Machine machine, SshSession session, SshClient login, SshClient withOld)
+                throws InterruptedException {
+            edit(AuthorizedKeysEdit.REMOVE, machine, session);
+            SshPublicKey hostKey = newHostKeys.get(machine.name());
+            if (hostKey != null) {
+                if (!OwnHostKey.await(session, login, hostKey, Duration.ZERO)) {
+                    throw RotationChecks.blocked(
+                            machine.name()
+                                    + " still presents its old host key; check the SSH server's HostKey setting and restart it");
+                }
+                presentedHostKeys.put(session.target(), hostKey);
+            }
+            if (accepts(withOld, machine)) {
+                throw RotationChecks.blocked(
+                        machine.name()
+                                + " still accepts the old SSH key; remove it from the SSH server's AuthorizedKeysFile or AuthorizedKeysCommand");
+            }
+            findImportedKey(machine.name())
+                    .ifPresent(
+                            file -> cluster.delete(cluster.folder().relativize(file).toString()));
+            if (managers.contains(machine.name())) {
+                OwnHostKey.replaceOtherTypes(session);
+            }
+        }
+
+        private void edit(AuthorizedKeysEdit edit, Machine machine, SshSession session)
+                throws InterruptedException {
+            var keys = new ArrayList<>(oldKeys());
+            findImportedKey(machine.name())
+                    .flatMap(KeyFiles::publicPart)
+                    .ifPresent(key -> keys.add(key.base64()));
+            session.require(
+                    "edit authorized_keys",
+                    RemoteCommand.of(
+                                    edit.script(
+                                            keys, newKey(), "belt-rotated:" + cluster.name() + ":"))
+                            .root());
+        }
+
+        private List<String> oldKeys() {
+            return old.stream()
+                    .flatMap(pair -> SshPublicKey.parse(pair.publicText()).stream())
+                    .map(SshPublicKey::base64)
+                    .toList();
+        }
+
+        private String newKey() {
+            SshPublicKey key = SshPublicKey.parse(next.publicText()).orElseThrow();
+            return key.type() + " " + key.base64();
+        }
+
+        private List<Machine> select(Predicate<String> names) {
+            return machines.stream().filter(machine -> names.test(machine.name())).toList();
         }
     }
 
@@ -133,37 +254,14 @@ public final class SshKeyRotation {
         return Optional.of(cluster.imported(machine).resolve("id_rsa")).filter(Files::exists);
     }
 
-    private List<SshIdentity> oldIdentities(String machine) {
+    private List<SshIdentity> oldIdentities(List<StagedKeys.Pair> old, String machine) {
         return Stream.concat(
-                        staged.previous().stream()
+                        old.stream()
                                 .map(pair ->
                                         new SshIdentity.InMemory(
                                                 "the old key", pair.privateText())),
                         findImportedKey(machine).map(SshIdentity::keyFile).stream())
                 .toList();
-    }
-
-    private void edit(SshSession session, String mode, Machine machine, StagedKeys.Pair next)
-            throws InterruptedException {
-        String old =
-                Stream.concat(
-                                staged.previous().stream()
-                                        .flatMap(pair ->
-                                                SshPublicKey.parse(pair.publicText()).stream()),
-                                findImportedKey(machine.name())
-                                        .flatMap(KeyFiles::publicPart)
-                                        .stream())
-                        .map(SshPublicKey::base64)
-                        .collect(Collectors.joining(" "));
-        SshPublicKey key = SshPublicKey.parse(next.publicText()).orElseThrow();
-        ShellScript edit =
-                EDIT.with("mode", mode)
-                        .with("old", old)
-                        .with("new", key.type() + " " + key.base64())
-                        .with("mark", "belt-rotated:" + cluster.name() + ":");
-        session.require(
-                "edit authorized_keys",
-                RemoteCommand.of(ALL_ACCOUNTS.with("edit", edit.text()).text()).root());
     }
 
     /// A jump host can depend on the old key even if the machine behind it does not.
@@ -189,18 +287,6 @@ public final class SshKeyRotation {
                 throw e;
             }
             return false;
-        }
-    }
-
-    /// The host key of a machine's first boot is derived from the old SSH key.
-    private void replaceDerivedHostKey(Machine machine, SshSession session, SshClient client)
-            throws InterruptedException {
-        if (OwnHostKey.isDue(
-                Optional.of(
-                        session.run(RemoteCommand.of(List.of("cat", OwnHostKey.FILE)).root())
-                                .stdout()))) {
-            OwnHostKey.make(session, client)
-                    .ifPresent(why -> out.warn(machine.name() + ": " + why));
         }
     }
 

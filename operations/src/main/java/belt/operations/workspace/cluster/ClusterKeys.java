@@ -87,17 +87,22 @@ public final class ClusterKeys {
 
     /// The certificates of the operator CA and, during a rotation, of its predecessor.
     public List<String> trustedRoots(OperatorCa ca) {
-        return Stream.concat(
-                        Stream.of(ca.rootPem()),
-                        StagedKeys.operatorCa(cluster).previous().stream()
-                                .map(StagedKeys.Pair::publicText))
-                .distinct()
-                .toList();
+        StagedKeys staged = StagedKeys.operatorCa(cluster);
+        return roots(ca, staged.findMissed().isPresent() ? List.of() : staged.previous());
     }
 
-    /// Whether a node with this `ca.pem` belongs to the cluster.
+    /// Whether a node with this `ca.pem` belongs to the cluster. It may have missed rotations.
     public boolean isTrustedBy(String bundle, OperatorCa ca) {
-        return trustedRoots(ca).stream().map(String::strip).anyMatch(bundle::contains);
+        return roots(ca, StagedKeys.operatorCa(cluster).retained()).stream()
+                .map(String::strip)
+                .anyMatch(bundle::contains);
+    }
+
+    private static List<String> roots(OperatorCa ca, List<StagedKeys.Pair> others) {
+        return Stream.concat(
+                        Stream.of(ca.rootPem()), others.stream().map(StagedKeys.Pair::publicText))
+                .distinct()
+                .toList();
     }
 
     /// The key of the operator CA; empty if there is none yet.

@@ -1,13 +1,16 @@
 package belt.operations.workspace.cluster;
 
 import belt.core.Secret;
+import belt.core.Sha256;
 import belt.operations.workspace.state.ClusterState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The old and the new files of a key during its rotation. They are stored before any machine changes, and are not mirrored. Changes
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 /// @param privateFile where it has the private key
 public record StagedKeys(
         ClusterState cluster, String folder, String publicFile, String privateFile) {
+    private static final String MISSED = "missed";
+    private static final String USERS = ".machines";
+
     /// The content of a key's two files.
     public record Pair(String publicText, Secret privateText) {}
 
@@ -52,6 +58,66 @@ public record StagedKeys(
                 .flatMap(name -> find(name).stream())
                 .distinct()
                 .toList();
+    }
+
+    /// The keys that some machine may still use: {@link #previous}, then those of earlier rotations.
+    public List<Pair> retained() {
+        return Stream.concat(
+                        previous().stream(),
+                        earlier().stream().flatMap(name -> find(name).stream()))
+                .distinct()
+                .toList();
+    }
+
+    /// The names of the machines that missed the rotation; empty until it has run to its end.
+    public Optional<Set<String>> findMissed() {
+        return readNames(MISSED);
+    }
+
+    /// Ends a run, and deletes the keys of earlier rotations that no machine needs any more.
+    public void recordMissed(Set<String> machines) {
+        write(MISSED, String.join("\n", machines));
+        for (String name : earlier()) {
+            List<String> users =
+                    readNames(name + USERS).orElseThrow().stream()
+                            .filter(machines::contains)
+                            .toList();
+            if (users.isEmpty()) {
+                delete(name, name + ".pub", name + USERS);
+            } else {
+                write(name + USERS, String.join("\n", users));
+            }
+        }
+    }
+
+    /// Makes room for another rotation, and keeps the old keys for the machines that missed this one. Idempotent.
+    public void supersede() {
+        findMissed()
+                .ifPresent(machines -> {
+                    for (Pair pair : previous()) {
+                        String name =
+                                "earlier-" + Sha256.ofText(pair.publicText()).substring(0, 12);
+                        save(name, pair);
+                        write(name + USERS, String.join("\n", machines));
+                    }
+                    delete("activated", "new", "old", "mirrored", MISSED);
+                });
+    }
+
+    private List<String> earlier() {
+        return cluster.filesBelow(folder, 1).stream()
+                .filter(file -> file.endsWith(USERS))
+                .map(file -> file.substring(folder.length() + 1, file.length() - USERS.length()))
+                .toList();
+    }
+
+    private Optional<Set<String>> readNames(String file) {
+        return cluster.read(folder + "/" + file)
+                .map(text -> text.lines().collect(Collectors.toSet()));
+    }
+
+    private void delete(String... names) {
+        Stream.of(names).forEach(name -> cluster.delete(folder + "/" + name));
     }
 
     /// Whether {@link #activate} was started. It may have been interrupted between two files.

@@ -2,6 +2,7 @@ package belt.operations.membership.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.shell.AuthorizedKeysEdit;
 import belt.core.shell.ShellScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class AuthorizedKeysTest {
 
     private static String edit(Path file, String mode) throws Exception {
         String script =
-                ShellScript.load(SshKeyRotation.class, "edit-authorized-keys.sh")
+                ShellScript.load(AuthorizedKeysEdit.class, "edit-authorized-keys.sh")
                         .with("mode", mode)
                         .with("old", "OLD+/1 IMPORTED")
                         .with("new", "ssh-ed25519 NEW")

@@ -9,6 +9,7 @@ import belt.operations.workspace.state.ClusterState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,15 +25,15 @@ class RotationProgressTest {
 
     @Test
     void skipsFinishedKeysOnlyWhenARecentRotationIsContinued() {
-        progress().begin(progress().select(Set.of(KeyKind.SSH, KeyKind.OPERATOR_CA)));
-        progress().finish(KeyKind.SSH);
+        progress().begin(select(Set.of(KeyKind.SSH, KeyKind.OPERATOR_CA)));
+        progress().finish(KeyKind.SSH, true);
 
         assertThat(progress().command())
                 .isEqualTo("belt cluster rotate-keys operator-ca operators");
-        assertThat(progress().select(Set.of())).contains(KeyKind.LOG).doesNotContain(KeyKind.SSH);
-        assertThat(progress().select(Set.of(KeyKind.SSH))).containsExactly(KeyKind.SSH);
+        assertThat(select(Set.of())).contains(KeyKind.LOG).doesNotContain(KeyKind.SSH);
+        assertThat(select(Set.of(KeyKind.SSH))).containsExactly(KeyKind.SSH);
         now = now.plus(Duration.ofDays(2));
-        assertThat(progress().select(Set.of())).containsExactly(KeyKind.values());
+        assertThat(select(Set.of())).containsExactly(KeyKind.values());
     }
 
     @Test
@@ -40,9 +41,50 @@ class RotationProgressTest {
         assertThat(stage("first")).isEqualTo("first");
         now = now.plus(Duration.ofDays(400));
         assertThat(stage("second")).isEqualTo("first");
-        progress().finish(KeyKind.SSH);
+        progress().finish(KeyKind.SSH, true);
         assertThat(progress().cluster().filesBelow("rotation", 2)).isEmpty();
         assertThat(stage("third")).isEqualTo("third");
+    }
+
+    @Test
+    void catchesUpUnlessNewKeysAreWanted() {
+        progress().begin(select(Set.of()));
+        for (KeyKind kind : KeyKind.values()) {
+            progress().finish(kind, kind != KeyKind.OPERATOR_CA);
+        }
+        var catchUp =
+                new RotationProgress.Selection(
+                        Set.of(KeyKind.OPERATOR_CA), Set.of(KeyKind.OPERATOR_CA));
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.AUTOMATIC)).isEqualTo(catchUp);
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.RESTART).replaced())
+                .contains(KeyKind.values());
+
+        now = now.plus(Duration.ofDays(2));
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.RESUME)).isEqualTo(catchUp);
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.AUTOMATIC).replaced())
+                .contains(KeyKind.values());
+    }
+
+    @Test
+    void keepsOldKeysOnlyWhileAMachineMayNeedThem() {
+        rotate("first");
+        assertThat(rotate("second", "a")).containsExactly("first");
+        assertThat(rotate("third", "a", "b")).containsExactly("second", "first");
+        assertThat(rotate("fourth", "b")).containsExactly("third", "second");
+        assertThat(rotate("fifth")).isEmpty();
+    }
+
+    private List<String> rotate(String key, String... missed) {
+        assertThat(stage(key)).isEqualTo(key);
+        StagedKeys staged = StagedKeys.ssh(progress().cluster());
+        staged.activate();
+        staged.recordMissed(Set.of(missed));
+        progress().finish(KeyKind.SSH, missed.length == 0);
+        return staged.retained().stream().map(StagedKeys.Pair::publicText).toList();
+    }
+
+    private Set<KeyKind> select(Set<KeyKind> named) {
+        return progress().select(named, KeyRotation.Mode.AUTOMATIC).all();
     }
 
     private String stage(String key) {

@@ -96,14 +96,17 @@ public final class KnownHosts {
 
     /// Adds a key to those of a host. Idempotent.
     public void pin(SshTarget target, SshPublicKey key) {
-        rewrite(known -> {
-            var all = new ArrayList<>(known.lines());
-            if (pins(known, target).values().stream()
+        lock.lock();
+        try {
+            if (pins(read(), target).values().stream()
                     .noneMatch(pin -> pin.intact() && pin.key().equals(key))) {
-                all.add(target.knownHostsName() + " " + key);
+                append(target.knownHostsName() + " " + key);
             }
-            return all;
-        });
+        } catch (IOException e) {
+            throw unwritable(e);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Adds the first key of a host.
@@ -173,15 +176,24 @@ public final class KnownHosts {
                                 given.stream()
                                         .anyMatch(key ->
                                                 pin.comment()
-                                                        .endsWith(INSTEAD_OF + key.fingerprint())));
+                                                        .contains(INSTEAD_OF + key.fingerprint())));
     }
 
-    /// Replaces a key from the provider by the machine's own, and records that, so that {@link #replace} does not
-    /// restore the old one.
-    public void succeed(SshTarget target, SshPublicKey given, SshPublicKey own) {
+    /// Makes the machines' own keys their only ones, and records their predecessors, so that {@link #replace} does not restore them.
+    public void succeed(Map<SshTarget, SshPublicKey> keys) {
         rewrite(known -> {
-            List<String> all = known.without(List.of(target));
-            all.add(target.knownHostsName() + " " + own + " " + INSTEAD_OF + given.fingerprint());
+            List<String> all = known.without(keys.keySet());
+            keys.forEach((target, own) -> {
+                var line = new StringBuilder(target.knownHostsName() + " " + own);
+                for (KnownHostsEntry pin : pins(known, target).values()) {
+                    if (pin.comment().contains(INSTEAD_OF)) {
+                        line.append(' ').append(pin.comment().strip());
+                    } else if (pin.intact() && !pin.key().equals(own)) {
+                        line.append(' ').append(INSTEAD_OF).append(pin.key().fingerprint());
+                    }
+                }
+                all.add(line.toString());
+            });
             return all;
         });
     }

@@ -2,6 +2,7 @@
 # Usage: FILE
 # mode=add     repeats each line that has one of the $old keys (Base64) with the $new key, the same options and $mark.
 # mode=remove  drops the $old keys, and marked keys that an abandoned rotation has left.
+# mode=revoke  drops only the $old keys.
 # The file is replaced by a rename, so a crash or a full disk locks nobody out.
 : "${mode?}" "${old?}" "${new?}" "${mark?}"
 set -eu
@@ -15,7 +16,7 @@ after=$(printf '%s\n' "$before" | awk -v mode="$mode" -v old="$old" -v new="$new
             line = lines[n]
             key = ""
             for (i = 1; i <= count; i++) if (index(line, keys[i])) key = keys[i]
-            stale = key != "" || (index(line, mark) && !index(line, new))
+            stale = key != "" || (mode == "remove" && index(line, mark) && !index(line, new))
             if (mode == "add" || !stale) print line
             if (mode != "add" || key == "") continue
             options = substr(line, 1, index(line, key) - 1)

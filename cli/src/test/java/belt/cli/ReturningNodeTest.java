@@ -1,0 +1,78 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.daemon.testkit.TestNode;
+import belt.model.OperatorCertificate;
+import belt.pki.Pem;
+import belt.pki.SignedPath;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Rotations complete without a dead worker, which catches up by itself.
+@Tag("slow")
+class ReturningNodeTest {
+    private static final String ROTATE = "cluster rotate-keys operator-ca node-ca";
+
+    @Test
+    void catchesUpOnTwoRotationsOfBothCas() throws Exception {
+        try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
+            TestNode away = cluster.hosts().nodes().node("node3");
+            TestNode manager = cluster.hosts().nodes().node("node1");
+            away.awaitCertificateRecorded(cluster.hosts().nodes().store());
+            var oldKey = manager.membership().apiTls().current().credentials().key();
+            cluster.belt("operator create ci --role deploy --days 90");
+            cluster.host("node3").switchOff();
+
+            assertThat(cluster.belt(9, ROTATE).err)
+                    .contains("node3", "--resume")
+                    .doesNotContain("node2");
+            String first = trusted(manager);
+            assertThat(cluster.hosts().contactedDuring(() -> cluster.belt(9, ROTATE)))
+                    .doesNotContain("127.99.0.2");
+            assertThat(trusted(manager)).isEqualTo(first);
+            cluster.belt(9, ROTATE + " --restart");
+
+            String root = Files.readString(cluster.folder().resolve(".belt/demo/certs/ca.pem"));
+            assertThat(Pem.certificates(root)).hasSize(1);
+            assertThat(trusted(cluster.hosts().nodes().node("node2")))
+                    .isEqualTo(root)
+                    .isNotEqualTo(first);
+            assertThat(manager.membership().apiTls().current().credentials().key())
+                    .isNotEqualTo(oldKey);
+            assertThat(
+                            manager
+                                    .manager()
+                                    .store()
+                                    .<List<OperatorCertificate>>read(view ->
+                                            Objects.requireNonNull(view.cluster()).operators())
+                                    .stream()
+                                    .map(OperatorCertificate::made)
+                                    .distinct())
+                    .as("the lifetime that a renewal repeats")
+                    .hasSize(1);
+
+            cluster.host("node3").switchOn();
+            cluster.await(
+                    "node3 has caught up",
+                    () ->
+                            trusted(away).equals(root)
+                                    && SignedPath.isSignedBy(
+                                            away.membership()
+                                                    .apiTls()
+                                                    .current()
+                                                    .credentials()
+                                                    .certificate(),
+                                            Pem.certificates(root)));
+            cluster.belt("cluster rotate-keys --resume");
+            assertThat(cluster.folder().resolve(".belt/demo/rotation/progress")).doesNotExist();
+        }
+    }
+
+    private static String trusted(TestNode node) {
+        return Pem.of(node.membership().apiTls().current().roots());
+    }
+}
