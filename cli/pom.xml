@@ -39,6 +39,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-hetzner</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-control</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- a real cluster in the tests' process; it logs through belt's provider -->

@@ -115,6 +115,9 @@ final class NodeDecoder {
         if (json.flag("BeltTicketSpecs")) {
             features.add(NodeDescription.TICKET_SPECS);
         }
+        if (json.flag("BeltDNS")) {
+            features.add(NodeDescription.DNS);
+        }
         if (json.flag("BeltImages")) {
             features.add(NodeDescription.IMAGES);
         }

@@ -6,6 +6,7 @@ import belt.operations.access.api.ApiClients;
 import belt.operations.access.api.ApiWaits;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.BlockedWorkers;
+import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.access.api.OperatorCertificate;
 import belt.operations.access.api.Polling;
@@ -111,6 +112,10 @@ public final class AccessWiring {
                 machine -> certificates().warnings(List.of(machine)),
                 polling(),
                 context.out());
+    }
+
+    public DnsWithdrawer dnsWithdrawer() {
+        return new DnsWithdrawer(apis(), context.out(), context.interrupts());
     }
 
     public Polling polling() {

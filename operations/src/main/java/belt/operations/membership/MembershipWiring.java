@@ -168,6 +168,7 @@ public final class MembershipWiring {
     public Evacuation evacuation() {
         return new Evacuation(
                 access.apis(),
+                access.dnsWithdrawer(),
                 nodeChanges(),
                 new DrainWaiter(
                         access.apis(),
@@ -184,6 +185,7 @@ public final class MembershipWiring {
     public Departure departure() {
         return new Departure(
                 access.apis(),
+                access.dnsWithdrawer(),
                 nodeChanges(),
                 access.polling(),
                 context.environment().clock(),
@@ -258,6 +260,7 @@ public final class MembershipWiring {
                         context.interrupts(),
                         lock),
                 daemon -> recoveryWaiter(progress, provisioning, daemon),
+                access.dnsWithdrawer(),
                 progress);
     }
 

@@ -82,6 +82,9 @@ final class Rm implements Command {
                                     var memberRemoval =
                                             new MembershipWiring(clusterContext)
                                                     .memberRemoval(progress, removal.nodes());
+                                    new AccessWiring(clusterContext)
+                                            .dnsWithdrawer()
+                                            .withdraw(removal.nodes());
                                     memberRemoval.demote();
                                     new MembershipWiring(clusterContext)
                                             .nodeCleanup(progress)

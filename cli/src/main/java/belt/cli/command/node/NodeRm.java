@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.plan.PlannedChange;
@@ -46,6 +47,7 @@ final class NodeRm implements Command {
                 .noting(() -> nodes.forEach(node -> refusal(call, node)))
                 .guarded(guard::confirm)
                 .run(() -> {
+                    new AccessWiring(call.invocation()).dnsWithdrawer().withdraw(removable);
                     for (NodeSummary node : nodes) {
                         remove(call, manager.client(), node);
                         guard.reassignClaims(node.hostname()::equals);

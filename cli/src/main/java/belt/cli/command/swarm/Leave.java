@@ -87,6 +87,11 @@ final class Leave implements Command {
                 })
                 .noting(() -> refusals(call, cluster, machines))
                 .run(() -> {
+                    if (!guards.isEmpty()) {
+                        new AccessWiring(call.invocation(), cluster)
+                                .dnsWithdrawer()
+                                .withdrawMachines(machines.stream().map(Machine::name).toList());
+                    }
                     Apis apis = new AccessWiring(call.invocation(), cluster).apis();
                     List<Fanout.Job<String>> jobs =
                             machines.stream()

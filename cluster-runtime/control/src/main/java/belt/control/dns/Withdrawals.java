@@ -63,12 +63,18 @@ final class Withdrawals {
             } else {
                 boolean expired =
                         now.isAfter(request.meta().updatedAt().plus(answer.cachedFor()).plus(HOLD));
-                List<NodeId> held =
+                List<Node> held =
                         running(nodes).stream()
                                 .filter(node -> !expired && (!answer.drained() || isDrained(node)))
-                                .map(Node::id)
                                 .toList();
-                save(request, new DnsWithdrawal(held, answer));
+                save(
+                        request,
+                        new DnsWithdrawal(
+                                held.stream().map(Node::id).toList(),
+                                new DnsWithdrawal.Answer(
+                                        answer.cachedFor(),
+                                        answer.problem(),
+                                        held.stream().allMatch(Withdrawals::isDrained))));
             }
         }
     }

@@ -163,6 +163,23 @@ abstract class DnsKeeperContract {
     }
 
     @Test
+    void aWithdrawalEndsWithTheRebootOrTheDrain() throws IOException {
+        dns.route(HOST);
+        dns.withdraw(3, 4);
+        dns.withdraw(1);
+        assertPublished(HOST, 2);
+        dns.cluster.availability(dns.node(1), Availability.DRAIN);
+        dns.cluster.announceShutdown(dns.node(3), true);
+        dns.pass();
+        dns.cluster.availability(dns.node(1), Availability.ACTIVE);
+        dns.cluster.announceShutdown(dns.node(3), false);
+        dns.pass();
+        assertThat(dns.resources.list(DnsWithdrawal.KIND))
+                .flatMap(each -> each.value().nodes())
+                .containsExactly(dns.node(4));
+    }
+
+    @Test
     void aFailingServiceIsReportedAndDoesNotBlockAWithdrawal() throws IOException {
         dns.route(HOST);
         dns.configure("d3Jvbmch", 60);

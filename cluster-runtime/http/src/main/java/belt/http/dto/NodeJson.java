@@ -116,6 +116,7 @@ public final class NodeJson {
         o.textIfAny("BeltPublicAddr", description.publicAddress());
         o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));
         o.flagIfTrue("BeltVolumes", description.knowsVolumes());
+        o.flagIfTrue("BeltDNS", description.knowsDns());
         o.textsIfAny(
                 "BeltContainerFeatures",
                 description.features().stream().filter(ContainerFeatures::isFeature).toList());

@@ -21,7 +21,7 @@ public record DnsWithdrawal(List<NodeId> nodes, @Nullable Answer answer) {
 
     /// @param cachedFor how much longer visitors may use the withdrawn addresses
     /// @param problem why an address is still published; empty if none is
-    /// @param drained whether all the nodes were drained, in which case activating them ends the withdrawal
+    /// @param drained whether the leader has seen all the nodes drained, after which activating them ends the withdrawal
     public record Answer(Duration cachedFor, String problem, boolean drained) {}
 
     public DnsWithdrawal {

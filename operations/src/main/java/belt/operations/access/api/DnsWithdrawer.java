@@ -62,6 +62,14 @@ public record DnsWithdrawer(Apis apis, Reporter out, StopRequest stop) {
         return true;
     }
 
+    /// The same for the nodes of these machines.
+    public void withdrawMachines(List<String> names) throws InterruptedException {
+        if (!names.isEmpty() && findSettings().isPresent()) {
+            MachineNodes nodes = apis.machineNodes(apis.recentManager(), names);
+            withdraw(names.stream().flatMap(name -> nodes.findOfMachine(name).stream()).toList());
+        }
+    }
+
     private Optional<DnsSettings> findSettings() throws InterruptedException {
         try {
             return apis.manager().client().resources().find(DnsSettings.KIND, DnsSettings.NAME);

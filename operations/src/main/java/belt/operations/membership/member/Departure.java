@@ -10,6 +10,7 @@ import belt.model.ContainerSpec;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Reporter;
@@ -43,6 +44,7 @@ public final class Departure {
     }
 
     private final Apis apis;
+    private final DnsWithdrawer dns;
     private final NodeChanges changes;
     private final Polling polling;
     private final Reporter out;
@@ -65,12 +67,14 @@ public final class Departure {
     /// @param timeout how long to wait while no node makes progress
     public Departure(
             Apis apis,
+            DnsWithdrawer dns,
             NodeChanges changes,
             Polling polling,
             InstantSource clock,
             Reporter out,
             Duration timeout) {
         this.apis = apis;
+        this.dns = dns;
         this.changes = changes;
         this.polling = polling;
         this.out = out;
@@ -84,6 +88,7 @@ public final class Departure {
             throws InterruptedException {
         // Demoting a live manager before a dead one could cost the quorum.
         demote(nodes.stream().filter(node -> !node.reachable()).toList());
+        boolean managesDns = dns.withdraw(nodes);
         // A node that is already drained may still be stopping tasks.
         nodes.stream()
                 .sorted(
@@ -110,6 +115,10 @@ public final class Departure {
             for (NodeSummary node : round.drain()) {
                 draining.put(node.id(), Deadline.in(stopGrace(node).plus(stopMargin)));
                 tasks.evict(node.id());
+            }
+            if (managesDns) {
+                // The first withdrawal may have expired while other nodes were drained.
+                dns.withdraw(round.remove());
             }
             changes.removeAll(round.remove());
             round.remove().forEach(node -> finish(node.id()));

@@ -12,6 +12,7 @@ import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
 import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Forecast;
@@ -38,6 +39,7 @@ public final class Evacuation {
     private static final int MAX_REQUESTS = 16;
 
     private final Apis apis;
+    private final DnsWithdrawer dns;
     private final NodeChanges nodeChanges;
     private final DrainWaiter waiter;
     private final ClaimReassigner claimReassigner;
@@ -48,6 +50,7 @@ public final class Evacuation {
     /// @param apis its machines' APIs
     public Evacuation(
             Apis apis,
+            DnsWithdrawer dns,
             NodeChanges nodeChanges,
             DrainWaiter waiter,
             ClaimReassigner claimReassigner,
@@ -55,6 +58,7 @@ public final class Evacuation {
             Prompt prompt,
             Reporter out) {
         this.apis = apis;
+        this.dns = dns;
         this.nodeChanges = nodeChanges;
         this.waiter = waiter;
         this.claimReassigner = claimReassigner;
@@ -94,6 +98,8 @@ public final class Evacuation {
         if (nodes.isEmpty()) {
             return;
         }
+        // First, because tasks that wait for their volume are down from the drain on.
+        dns.withdraw(nodes);
         Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
         ClusterClient client = apis.manager().client();
         Map<String, Long> before = running(client, ids);
@@ -155,6 +161,7 @@ public final class Evacuation {
             nodeChanges.setRole(nodeId, false);
         }
         NodeSummary node = nodeChanges.require(nodeId);
+        dns.withdraw(List.of(node));
         Set<String> ids = Set.of(nodeId);
         var before = new HashMap<String, Long>();
         apis.changeThroughElections(

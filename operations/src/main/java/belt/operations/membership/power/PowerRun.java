@@ -40,6 +40,10 @@ public final class PowerRun {
                 each -> each,
                 _ ->
                         List.of(
+                                steps.withdrawFromDns(_ -> true)
+                                        .onlyIf(
+                                                (restart || change == PowerChange.STOP)
+                                                        && managers.findLeader().isPresent()),
                                 steps.power(change, "", _ -> true),
                                 change.up()
                                         ? steps.done("runs", noNode)

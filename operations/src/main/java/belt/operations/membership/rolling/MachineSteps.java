@@ -3,6 +3,7 @@ package belt.operations.membership.rolling;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.membership.rolling.RollingOperation.Step;
 import belt.operations.workspace.cluster.Nodes;
@@ -25,6 +26,7 @@ public final class MachineSteps {
     private final MachinePower power;
     private final Reboots reboots;
     private final Function<RecoveryWaiter.Daemon, RecoveryWaiter> waiters;
+    private final DnsWithdrawer dns;
     private final Progress progress;
 
     /// @param progress shows how far each machine is
@@ -33,11 +35,13 @@ public final class MachineSteps {
             MachinePower power,
             Reboots reboots,
             Function<RecoveryWaiter.Daemon, RecoveryWaiter> waiters,
+            DnsWithdrawer dns,
             Progress progress) {
         this.cluster = cluster;
         this.power = power;
         this.reboots = reboots;
         this.waiters = waiters;
+        this.dns = dns;
         this.progress = progress;
     }
 
@@ -68,6 +72,12 @@ public final class MachineSteps {
                                                 "the provider reported no result for " + name)));
             }
         };
+    }
+
+    /// @param chosen members of a cluster that responds
+    public Step withdrawFromDns(Predicate<Machine> chosen) {
+        return batch ->
+                dns.withdrawMachines(batch.machines(chosen).stream().map(Machine::name).toList());
     }
 
     /// Also for those that have failed: nothing stays down.

@@ -11,6 +11,7 @@ import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.MachineRemover;
@@ -83,6 +84,12 @@ final class Rm implements Command {
                 .run(() -> {
                     try (Progress progress = call.progress("rm")) {
                         progress.expect(machines.size());
+                        if (!guards.isEmpty()) {
+                            new AccessWiring(clusterContext)
+                                    .dnsWithdrawer()
+                                    .withdrawMachines(
+                                            machines.stream().map(Machine::name).toList());
+                        }
                         new MembershipWiring(clusterContext).nodeCleanup(progress).run(machines);
                         remove(
                                 call,
