@@ -45,8 +45,8 @@ final class AddressSelector {
                     .thenComparing(each -> !each.published() && !each.warm());
 
     private static final Comparator<Candidate> PREFERENCE =
-            Comparator.comparing((Candidate each) -> !each.published())
-                    .thenComparing(each -> !each.runsProxy())
+            Comparator.comparing((Candidate each) -> !each.runsProxy())
+                    .thenComparing(each -> !each.published())
                     .thenComparingLong(each -> each.node().number());
 
     private final Map<NodeId, Instant> readySince = new HashMap<>();

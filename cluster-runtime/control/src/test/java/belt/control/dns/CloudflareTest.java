@@ -3,6 +3,7 @@ package belt.control.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.model.Availability;
 import belt.model.Node;
 import belt.store.Action;
 import java.io.IOException;
@@ -61,6 +62,14 @@ class CloudflareTest extends DnsKeeperContract {
                 });
         dns.route(HOST);
         assertPublished(HOST, 9, 3);
+    }
+
+    @Test
+    void prefersProxyNodesToThoseChosenBeforeTheFirstRoute() throws IOException {
+        dns.pass();
+        dns.cluster.availability(dns.node(1), Availability.PAUSE);
+        dns.route(HOST);
+        assertPublished(HOST, 2, 3);
     }
 
     @Test
