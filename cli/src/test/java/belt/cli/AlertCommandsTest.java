@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.OperatorSummary;
 import belt.model.health.AlertReceiver;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +11,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -72,14 +75,30 @@ class AlertCommandsTest {
             assertThat(up(cluster, 0, "", "")).contains("- webhook");
             assertThat(cluster.api().resources().list(AlertReceiver.KIND)).isEmpty();
 
-            cluster.belt("operator create ci --role deploy --days 20");
+            cluster.belt("operator create guest --role read --days 7");
+            Instant expiry = Instant.now().plus(Duration.ofDays(20));
+            cluster.api()
+                    .operators()
+                    .add(
+                            new OperatorSummary(
+                                    "1f",
+                                    "ci",
+                                    "deploy",
+                                    expiry.minus(Duration.ofDays(90)),
+                                    expiry,
+                                    null,
+                                    "",
+                                    "",
+                                    null));
             assertThat(
                             List.of(
                                     cluster.belt("alert ls").out,
                                     cluster.belt(1, "doctor").out,
                                     cluster.belt("dashboard -o json").out))
                     .allSatisfy(out ->
-                            assertThat(out).contains("the certificate of operator ci expires"));
+                            assertThat(out)
+                                    .contains("the certificate of operator ci expires")
+                                    .doesNotContain("certificate of operator guest"));
         } finally {
             server.stop(0);
         }

@@ -181,6 +181,16 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void aLowerRoleReplacesTheHigherOne() {
+        operator("ci", "deploy");
+        operator("ci", "read").belt(0, "service", "ls");
+        owner.belt(0, "operator", "ls");
+        assertThat(owner.out)
+                .containsPattern("ci.*deploy.*revoked")
+                .containsPattern("ci.*read.*valid");
+    }
+
+    @Test
     void renewalKeepsTheRoleAndTheLifetime() {
         owner.belt(0, "operator", "create", "ci", "--role", "deploy", "--days", "10");
         owner.belt(0, "operator", "renew", "ci", "--plan");

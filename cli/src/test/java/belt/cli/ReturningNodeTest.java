@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.daemon.testkit.TestNode;
 import belt.model.OperatorCertificate;
+import belt.model.state.NodeCertificate;
 import belt.pki.Pem;
 import belt.pki.SignedPath;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rotations complete without a dead worker, which catches up by itself.
-@Tag("slow")
+@Tag("full")
 class ReturningNodeTest {
     private static final String ROTATE = "cluster rotate-keys operator-ca node-ca";
 
@@ -69,6 +70,33 @@ class ReturningNodeTest {
                                             Pem.certificates(root)));
             cluster.belt("cluster rotate-keys --resume");
             assertThat(cluster.folder().resolve(".belt/demo/rotation/progress")).doesNotExist();
+        }
+    }
+
+    @Test
+    void anUnrecordedWorkerStaysOutUntilItIsRepaired() throws Exception {
+        try (var cluster = HostedCluster.start(3, "swarm join node1 node2")) {
+            TestNode away = cluster.hosts().nodes().node("node2");
+            String id = away.id();
+            away.awaitCertificateRecorded(cluster.hosts().nodes().store());
+            cluster.belt("operator create ci --role deploy");
+            String serial = cluster.api().operators().list().getFirst().serial();
+            cluster.host("node2").switchOff();
+            cluster.api().resources().remove(NodeCertificate.KIND, id);
+            cluster.belt(9, "swarm ca --rotate");
+
+            assertThat(cluster.belt(9, "operator create ci --role read").err)
+                    .contains("node2")
+                    .doesNotContain("node3");
+            assertThat(cluster.hosts().nodes().node("node3").membership().isRevoked(serial))
+                    .as("outside the swarm")
+                    .isTrue();
+
+            cluster.host("node2").switchOn();
+            assertThat(away.membership().worker().orElseThrow().awaitCaughtUp()).isFalse();
+            cluster.belt("repair node2");
+            assertThat(cluster.api().nodes().require(id).ready()).isTrue();
+            cluster.await("the revocation", () -> away.membership().isRevoked(serial));
         }
     }
 

@@ -4,7 +4,6 @@ set -euo pipefail
 caused() { echo "$(date -u +%T) caused: $1"; }
 
 openssl req -x509 -newkey rsa:2048 -nodes -days 20 -subj /CN=own.test -addext subjectAltName=DNS:own.test -out own.crt -keyout own.key
-belt operator create ci --role deploy --days 20 >&2
 belt stack deploy -y --detach --resolve-image never -c stack.yaml app >&2
 caused 'certificates, crash loop, failed job'
 belt ssh m2 -- 'mount -t tmpfs -o size=1m tmpfs /var/lib/docker/volumes && fallocate -l 1M /var/lib/docker/volumes/ballast'

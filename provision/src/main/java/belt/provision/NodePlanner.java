@@ -405,6 +405,9 @@ final class NodePlanner {
         }
         NodeSpec.TlsMaterial tls = material.get();
         directory(NodePaths.TLS_DIR, 0700);
+        if (!tls.revoked().isEmpty()) {
+            file(NodePaths.TLS_REVOKED, tls.revoked(), 0644);
+        }
         file(NodePaths.TLS_CA, tls.caPem(), 0644);
         String key = tls.serverKeyPem().reveal();
         if (differs(NodePaths.TLS_KEY, key, 0600)) {

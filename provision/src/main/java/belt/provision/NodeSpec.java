@@ -167,5 +167,7 @@ public record NodeSpec(
     /// @param caPem the operator CA, whose clients are authorized
     /// @param serverPem the node's certificate, with its chain
     /// @param serverKeyPem its private key
-    public record TlsMaterial(String caPem, String serverPem, Secret serverKeyPem) {}
+    /// @param revoked the serial numbers of revoked operator certificates, one per line
+    public record TlsMaterial(
+            String caPem, String serverPem, Secret serverKeyPem, String revoked) {}
 }

@@ -220,7 +220,7 @@ class NodePlannerTest {
         bundles = BundleSource.of(newer).keepingInstalled();
         assertThat(plan(facts).steps()).isEmpty();
 
-        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "CERT", Secret.of("KEY")));
+        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "CERT", Secret.of("KEY"), ""));
         assertThat(summaries(plan(facts)))
                 .contains("restart beltd under belt's supervisor")
                 .noneMatch(step -> step.contains("2.0"));
@@ -367,7 +367,7 @@ class NodePlannerTest {
 
     @Test
     void sendsTheKeyBeforeTheCertificateThatTurnsTlsOn() {
-        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "CERT", Secret.of("KEY")));
+        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "CERT", Secret.of("KEY"), ""));
 
         assertThat(summaries(plan(new TestFacts())))
                 .containsSubsequence(

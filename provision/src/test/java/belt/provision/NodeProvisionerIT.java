@@ -50,7 +50,7 @@ class NodeProvisionerIT {
                     new StepRunner(BundleCarrier.upload()));
 
     private NodeSpec spec(Machine machine, NodeBundle bundle, List<NodeImage> images) {
-        var tls = new NodeSpec.TlsMaterial("CA\n", "CERT\n", Secret.of("KEY\n"));
+        var tls = new NodeSpec.TlsMaterial("CA\n", "CERT\n", Secret.of("KEY\n"), "");
         return new NodeSpec(
                 machine.name(),
                 machine.addresses().getFirst(),

@@ -51,4 +51,9 @@ public final class OperatorClient {
                         stored -> Optional.of(change.apply(stored.orElse(AccessPolicy.NONE))))
                 : Optional.empty();
     }
+
+    /// Makes this one node refuse certificates, even if it is not in the cluster.
+    public void revokeLocally(List<String> serials) {
+        api.put("/belt/v1/revocations", JsonObject.empty().put(serials, "Serials"));
+    }
 }

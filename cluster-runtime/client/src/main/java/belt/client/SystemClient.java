@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.filters;
 
 import belt.model.EngineDescription.Plugin;
 import belt.model.placement.HostFacts;
+import belt.model.state.NodeCertificate;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,5 +88,11 @@ public final class SystemClient {
     /// @param path such as `/metrics`
     public String report(String path) {
         return new String(api.get(path), StandardCharsets.UTF_8);
+    }
+
+    /// Identifies the node's cluster certificate.
+    public NodeCertificate certificate() {
+        JsonObject json = api.getObject("/belt/v1/node-certificate");
+        return new NodeCertificate(Instant.parse(json.text("NotBefore")), json.text("Digest"));
     }
 }

@@ -6,6 +6,7 @@ import belt.daemon.api.DaemonMetrics;
 import belt.daemon.api.DaemonNeeds;
 import belt.daemon.api.DaemonNode;
 import belt.daemon.api.ForwardingTls;
+import belt.daemon.api.NodeTrustApi;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
@@ -52,7 +53,9 @@ record DaemonApi(
 
     private ApiHandler guarded(ApiHandler api) {
         var guard = new ApiClientGuard(node.apiTls(), node::isManager);
+        var trust = new NodeTrustApi(node);
         return exchange -> {
+            trust.requireCaughtUp(exchange);
             guard.require(exchange.peer(), LeaderForwarder.isForwarded(exchange));
             api.answer(exchange);
         };
@@ -106,6 +109,7 @@ record DaemonApi(
                         clock,
                         runtime.containerNetworks(node),
                         background);
+        new NodeTrustApi(node).addTo(router);
         var disk = new DaemonDisk(runtime.volumes());
         new NodeDiskApi(disk).addTo(router);
         new PruneApi(

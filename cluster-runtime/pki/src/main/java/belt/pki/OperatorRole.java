@@ -3,7 +3,7 @@ package belt.pki;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What an operator's client certificate allows on the Docker API, from the subject's `OU`.
+/// What an operator's client certificate allows on the Docker API, from the subject's `OU`. Higher roles come first.
 public enum OperatorRole {
     /// Everything.
     ADMIN("belt-admin"),

@@ -26,7 +26,6 @@ class AlertsIT extends SharedCluster {
                     "backup-failed app_data",
                     "backup-overdue app_lost",
                     "certificate-expiring own.test",
-                    "certificate-expiring operator ci",
                     "certificate-missing none.test",
                     "disk-full m2:/var/lib/docker/volumes",
                     "engine-down m2",

@@ -54,7 +54,7 @@ class MaintenanceIT extends SharedCluster {
 
     private static final String ROTATE = "belt cluster rotate-keys -y";
     private static final String TASKS = "belt docker stack ps -q shop | sort";
-    private static final String BLOCKER = "/etc/belt/tls/server.pem.rotating";
+    private static final String BLOCKER = "/etc/belt/tls/server.pem.next";
 
     private final Terminal sh = new Terminal();
 
@@ -152,15 +152,16 @@ class MaintenanceIT extends SharedCluster {
         sh.ssh("manager2", "rmdir " + BLOCKER);
         assertThat(sh.ok(ROTATE + " 2>&1"))
                 .contains("operators/ada", "operators/ci")
-                .doesNotContain("not tested", "rotating ssh");
+                .doesNotContain("rotating ssh");
     }
 
-    /// They are given the new CA's certificate, which is public, so that it is the node that refuses.
+    /// They are given the new CA's certificate and the host keys, which are public, so that it is the node that refuses.
     private void theOldFoldersAreRefused() {
         assertThat(sh.fails(7, "cd old; belt node ls"))
                 .contains("ask the owner for a new cluster directory");
         for (String folder : List.of("old", "old/.belt/demo/operators/ada")) {
             sh.ok("cp .belt/demo/certs/ca.pem " + folder + "/.belt/demo/certs/");
+            sh.ok("cp .belt/demo/known_hosts " + folder + "/.belt/demo/");
             for (String node : List.of("manager1", "manager2", "worker1")) {
                 assertThat(sh.run("cd " + folder + "; belt ssh " + node + " -- true").err())
                         .contains("ssh.auth-refused");

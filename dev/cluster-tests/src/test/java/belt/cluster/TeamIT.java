@@ -96,6 +96,7 @@ class TeamIT {
                             "operator bob revoked",
                             "cluster keys lent to ada");
             assertThat(sh.fails(4, "cd ada; belt create 1gb node3")).contains("was revoked");
+            sh.ok("cd heir; belt operator revoke ada");
             assertThat(sh.ok("cd heir; belt operator revoke ada 2>&1")).contains("nothing to do");
         } finally {
             sh.run("cd owner; " + REMOVE + "@all");

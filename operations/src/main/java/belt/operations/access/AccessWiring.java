@@ -20,6 +20,7 @@ import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.access.mirror.OwnNodeFolder;
 import belt.operations.access.operator.OperatorFolder;
 import belt.operations.access.operator.Operators;
+import belt.operations.access.operator.RevocationDelivery;
 import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.HostKeyPolicy;
@@ -223,6 +224,7 @@ public final class AccessWiring {
                 context.cluster(),
                 workspace.keys(),
                 keyDelivery(),
+                new RevocationDelivery(context.cluster(), apis(), context.limits().parallel()),
                 name ->
                         new OperatorFolder(
                                 context.cluster(),

@@ -379,7 +379,12 @@ public final class MembershipWiring {
         return new KeyRotation(
                 rotationProgress(),
                 new RotationChecks(
-                        cluster, workspace.keys(), access.apis(), openCreates(), context.out()),
+                        cluster,
+                        workspace.keys(),
+                        access.apis(),
+                        openCreates(),
+                        context.environment().clock(),
+                        context.out()),
                 keyRotator(managers, lock),
                 managers,
                 lock,

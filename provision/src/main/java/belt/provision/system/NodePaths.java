@@ -34,6 +34,7 @@ public final class NodePaths {
     public static final String SYSCTL = "/etc/sysctl.d/90-belt.conf";
     public static final String TLS_DIR = "/etc/belt/tls";
     public static final String TLS_CA = "/etc/belt/tls/ca.pem";
+    public static final String TLS_REVOKED = "/etc/belt/tls/revoked-operators";
     public static final String TLS_SERVER = "/etc/belt/tls/server.pem";
     public static final String TLS_KEY = "/etc/belt/tls/server-key.pem";
     public static final String UNIT = "/etc/systemd/system/beltd.service";

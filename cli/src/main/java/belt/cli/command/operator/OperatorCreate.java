@@ -8,9 +8,11 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.client.OperatorSummary;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.operator.Operators;
+import belt.operations.access.operator.Revocation;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -19,6 +21,8 @@ import belt.operations.workspace.plan.PlannedChange;
 import belt.pki.Operator;
 import belt.pki.OperatorRole;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /// `belt operator create`: a certificate for another person or a program.
 final class OperatorCreate implements Command {
@@ -91,16 +95,28 @@ final class OperatorCreate implements Command {
                     "--print-credential supports only the deploy and read roles, not "
                             + operator.role());
         }
-        return Execution.of(
-                        call,
-                        PlannedChange.create(
+        var context = ClusterContext.of(call.invocation(), call.cluster());
+        List<OperatorSummary> replaced = replaced(call, context, operator);
+        var changes = new ArrayList<PlannedChange>();
+        changes.add(
+                PlannedChange.create(
+                        "operator",
+                        name,
+                        Phrase.of("operator.create", "{0}, {1|day}", operator.role(), valid)));
+        replaced.forEach(each ->
+                changes.add(
+                        PlannedChange.remove(
                                 "operator",
-                                name,
+                                each.name(),
                                 Phrase.of(
-                                        "operator.create", "{0}, {1|day}", operator.role(), valid)))
+                                        "operator.replace-role",
+                                        "revoke the certificate with role {0}",
+                                        each.role()))));
+        return Execution.of(call, changes)
                 .run(() -> {
-                    var context = ClusterContext.of(call.invocation(), call.cluster());
                     Operators operators = new AccessWiring(context).operators();
+                    LockedRun lock =
+                            LockedRun.toPlan(call, context, "operator create").deliveringKeys();
                     if (call.has(PRINT_CREDENTIAL)) {
                         String credential =
                                 operators
@@ -111,22 +127,43 @@ final class OperatorCreate implements Command {
                                         Result.of("operator", name, outcome)
                                                 .with("credential", credential),
                                         credential);
-                        call.out().next(next(context, operator));
-                        return;
+                    } else {
+                        String folder =
+                                operators
+                                        .create(operator, Duration.ofDays(valid), lock)
+                                        .folder()
+                                        .toString();
+                        call.out()
+                                .result(
+                                        Result.of("operator", name, outcome).with("folder", folder),
+                                        folder);
                     }
-                    Operators.Made made =
-                            operators.create(
-                                    operator,
-                                    Duration.ofDays(valid),
-                                    LockedRun.toPlan(call, context, "operator create")
-                                            .deliveringKeys());
-                    String folder = made.folder().toString();
-                    call.out()
-                            .result(
-                                    Result.of("operator", name, outcome).with("folder", folder),
-                                    folder);
+                    replaced.forEach(each ->
+                            call.out()
+                                    .say(
+                                            "revoking the "
+                                                    + each.role()
+                                                    + " certificate of "
+                                                    + each.name()));
+                    if (!replaced.isEmpty()) {
+                        operators.revoke(replaced, lock);
+                    } else {
+                        operators.retryRevocations(operator, lock);
+                    }
                     call.out().next(next(context, operator));
                 });
+    }
+
+    /// The certificates that a lower role replaces.
+    private static List<OperatorSummary> replaced(
+            Call call, ClusterContext context, Operator operator) throws InterruptedException {
+        try {
+            Revocation lowering = new AccessWiring(context).operators().planLowering(operator);
+            lowering.warnings().forEach(call.out()::warn);
+            return lowering.certificates();
+        } catch (BeltException.MissingCredentials _) {
+            return List.of(); // issuing the certificate fails too, and explains why
+        }
     }
 
     /// Only admins can open a cloud's firewall for themselves.

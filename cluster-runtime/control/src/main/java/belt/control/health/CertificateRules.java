@@ -40,7 +40,7 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                             .withCommand("belt swarm ca --rotate"));
         }
         for (OperatorCertificate operator : cluster.operatorExpiries()) {
-            if (isNear(operator.expires())) {
+            if (needsRenewal(operator)) {
                 String subject = "operator " + operator.name();
                 found.accept(
                         expiring(
@@ -118,5 +118,14 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
 
     private boolean isNear(Instant expiry) {
         return now.plus(NodeWarning.EXPIRY_NOTICE).isAfter(expiry);
+    }
+
+    /// Access that is shorter than the usual notice is temporary, so it is no problem once it has ended.
+    private boolean needsRenewal(OperatorCertificate operator) {
+        Duration lifetime = Duration.between(operator.made(), operator.expires());
+        return isNear(operator.expires())
+                && now.plus(lifetime.dividedBy(4)).isAfter(operator.expires())
+                && (now.isBefore(operator.expires())
+                        || lifetime.compareTo(NodeWarning.EXPIRY_NOTICE) > 0);
     }
 }

@@ -56,7 +56,8 @@ public final class ClusterNode implements AutoCloseable {
         this.fatal = fatal;
         this.membership = new Membership(identity);
         var folder = new IdentityFolder(addresses.config().stateDir().resolve("certificates"));
-        this.revokedOperators = new RevokedOperators(addresses.config().stateDir());
+        this.revokedOperators =
+                new RevokedOperators(addresses.config().stateDir(), addresses.config().tlsDir());
         this.apiTls = new ApiTls(addresses.config().tlsDir());
         this.nodeRoles =
                 new NodeRoles(
@@ -191,6 +192,11 @@ public final class ClusterNode implements AutoCloseable {
     /// @param serial its serial number, in hexadecimal digits
     public boolean isRevoked(String serial) {
         return revokedOperators.contains(serial);
+    }
+
+    /// Adds revocations that an admin has sent directly.
+    public void revoke(List<String> serials) {
+        revokedOperators.add(serials);
     }
 
     /// Receives the list.

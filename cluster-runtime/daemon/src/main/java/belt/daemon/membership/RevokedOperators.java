@@ -4,11 +4,12 @@ import belt.core.BeltException;
 import belt.daemon.config.DaemonProblem;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The operators' certificates that this node's API refuses, as the leader sent them last. They are kept in a file: after
 /// a restart, the API answers before the node has reached a manager or read its log.
@@ -16,15 +17,24 @@ final class RevokedOperators {
     private final Path file;
     private volatile Set<String> serials;
 
-    RevokedOperators(Path stateDir) {
+    /// @param tlsDir has the list from provisioning, for a machine that has not joined yet
+    RevokedOperators(Path stateDir, Path tlsDir) {
         this.file = stateDir.resolve("revoked-operators");
+        var all = new HashSet<>(read(file));
+        all.addAll(read(tlsDir.resolve("revoked-operators")));
+        serials = Set.copyOf(all);
+    }
+
+    private List<String> read(Path list) {
         try {
-            serials = Set.copyOf(Files.readAllLines(file));
-        } catch (NoSuchFileException e) {
-            serials = Set.of();
+            return Files.isRegularFile(list) ? Files.readAllLines(list) : List.of();
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    synchronized void add(List<String> more) {
+        replace(Stream.concat(serials.stream(), more.stream()).distinct().toList());
     }
 
     boolean contains(String serial) {
@@ -40,6 +50,7 @@ final class RevokedOperators {
         }
         try {
             Path fresh = file.resolveSibling(file.getFileName() + ".new");
+            Files.createDirectories(file.getParent());
             Files.write(fresh, others);
             Files.move(
                     fresh,

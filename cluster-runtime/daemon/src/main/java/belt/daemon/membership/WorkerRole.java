@@ -85,6 +85,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
     private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
             new AtomicReference<>();
+    private final Deadline catchUp = Deadline.in(ANSWER);
+    private volatile boolean hasRevocations;
     private volatile boolean closed;
     private volatile boolean shuttingDown;
 
@@ -210,6 +212,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     public Agent agent() {
         return agent;
+    }
+
+    /// Whether the node has received the keys and revocations since it started. Only waits during the first seconds.
+    public boolean awaitCaughtUp() throws InterruptedException {
+        return catchUp.await(Duration.ofMillis(20), () -> hasRevocations && !access.isBusy())
+                || hasRevocations;
     }
 
     AccessFollower access() {
@@ -436,7 +444,10 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case CertificateMessage.RenewCertificate _ -> renewal.renewNow();
             case CertificateMessage.TrustRoot(var rootCertificate) ->
                     owner.changes().trust(rootCertificate);
-            case CertificateMessage.RevokedOperators(var serials) -> owner.revoked(serials);
+            case CertificateMessage.RevokedOperators(var serials) -> {
+                owner.revoked(serials);
+                hasRevocations = true;
+            }
             case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
             case CertificateMessage.MemberStatus status -> members.received(status);
             case RoleMessage.RaftJoined answer -> raftJoined(answer);

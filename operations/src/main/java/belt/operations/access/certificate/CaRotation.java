@@ -51,7 +51,7 @@ public final class CaRotation {
                 missed.add(
                         node.hostname(),
                         node.state() == NodeState.DOWN
-                                ? "is down; if it does not reconnect when it is back, run belt repair NODE"
+                                ? "is down; start or remove it, or run belt repair NODE if it does not reconnect"
                                 : "did not switch to the new CA"));
         missed.requireNone("the node CA was replaced, except on");
         return apis.manager().client().cluster().rootPem();

@@ -52,6 +52,7 @@ final class Entries {
                     TranslatedServers.FILE,
                     "made-by-up",
                     RANGES,
+                    RetiredKeys.REVOKED_OPERATORS,
                     AdminKeys.KEYS,
                     AdminKeys.GIVEN);
 

@@ -5,11 +5,8 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
-import belt.core.CoreProblem;
 import belt.core.Nearest;
-import belt.core.Outcome;
 import belt.core.Secret;
-import belt.core.Words;
 import belt.model.OperatorCertificate;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.SwarmProblem;
@@ -17,7 +14,7 @@ import belt.operations.access.operator.OperatorRegistry.Issued;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
 import belt.operations.workspace.cluster.ClusterKeys;
-import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.cluster.MissedMachines;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -40,7 +37,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -59,6 +55,7 @@ public final class Operators {
     private final ClusterState cluster;
     private final ClusterKeys clusterKeys;
     private final KeyDelivery keyDelivery;
+    private final RevocationDelivery revocations;
     private final Function<String, OperatorFolder> folders;
     private final InstantSource clock;
     private final Reporter out;
@@ -69,6 +66,7 @@ public final class Operators {
             ClusterState cluster,
             ClusterKeys clusterKeys,
             KeyDelivery keyDelivery,
+            RevocationDelivery revocations,
             Function<String, OperatorFolder> folders,
             InstantSource clock,
             Reporter out,
@@ -76,6 +74,7 @@ public final class Operators {
         this.cluster = cluster;
         this.clusterKeys = clusterKeys;
         this.keyDelivery = keyDelivery;
+        this.revocations = revocations;
         this.folders = folders;
         this.clock = clock;
         this.out = out;
@@ -117,8 +116,7 @@ public final class Operators {
 
     /// Replaces a certificate with one that has the same dates. An admin's SSH key is delivered when the old one is revoked.
     public Made reissue(OperatorSummary old, Exclusive lock) throws InterruptedException {
-        var operator =
-                new Operator(old.name(), OperatorRole.valueOf(old.role().toUpperCase(Locale.ROOT)));
+        var operator = new Operator(old.name(), roleOf(old));
         return write(
                 operator,
                 () ->
@@ -247,6 +245,37 @@ public final class Operators {
         return Revocation.of(all, name, keep, registry.ownSerial(), clock.instant());
     }
 
+    /// What a certificate with this role replaces: the operator's certificates with a higher role, and those created with them.
+    public Revocation planLowering(Operator operator) {
+        List<OperatorSummary> all =
+                manager.operators().list().stream()
+                        .filter(each -> !each.isMonitor())
+                        .filter(each ->
+                                !each.name().equals(operator.name())
+                                        || each.isValid(clock.instant())
+                                                && roleOf(each).compareTo(operator.role()) < 0)
+                        .toList();
+        return Revocation.of(
+                all, operator.name(), List.of(), registry.ownSerial(), clock.instant());
+    }
+
+    /// Completes the lowering of this operator's role on the machines that missed it.
+    public void retryRevocations(Operator operator, Exclusive lock) throws InterruptedException {
+        boolean lowered =
+                manager.operators().list().stream()
+                        .anyMatch(each ->
+                                each.name().equals(operator.name())
+                                        && each.revoked() != null
+                                        && roleOf(each).compareTo(operator.role()) < 0);
+        if (lowered && hasKeysLeft()) {
+            revokeSerials(List.of(), lock);
+        }
+    }
+
+    private static OperatorRole roleOf(OperatorSummary operator) {
+        return OperatorRole.valueOf(operator.role().toUpperCase(Locale.ROOT));
+    }
+
     private static List<OperatorSummary> requireNamed(List<OperatorSummary> all, String name) {
         List<OperatorSummary> own = all.stream().filter(each -> each.name().equals(name)).toList();
         if (own.isEmpty()) {
@@ -277,11 +306,12 @@ public final class Operators {
         return revoked;
     }
 
-    /// Whether machines may still let in an SSH key whose certificate was revoked.
+    /// Whether machines may still accept a revoked certificate or its SSH key.
     public boolean hasKeysLeft() {
         var keys = new AdminKeys(cluster);
         Set<String> revoked = revoked();
         return keys.all().stream().anyMatch(key -> revoked.contains(key.serial()))
+                || revocations.isIncomplete(manager)
                 || !keys.outdated(cluster.inventory().machines()).isEmpty();
     }
 
@@ -325,18 +355,30 @@ public final class Operators {
         String own = registry.ownSerial();
         serials.stream().filter(serial -> !serial.equals(own)).forEach(manager.operators()::revoke);
         try {
+            var ended = new HashSet<>(revoked());
+            ended.addAll(serials);
+            Map<String, BeltException> uninformed = revocations.deliver(manager, ended);
+            var missed = new MissedMachines();
             if (cluster.isShared()) {
-                takeKeys(serials, lock);
+                takeKeys(ended, missed, lock);
             }
+            String consequence =
+                    missed.names().isEmpty()
+                            ? "may still be accepted by"
+                            : "its SSH key is still on";
+            uninformed.forEach(missed::add);
+            missed.requireNone("the certificate is revoked, but " + consequence);
+        } catch (BeltException.PartlyFailed e) {
+            throw e.withDetail(
+                    "nodes catch up when they reconnect; run the command again to retry the other machines");
         } finally {
             serials.stream().filter(own::equals).forEach(manager.operators()::revoke);
         }
     }
 
-    private void takeKeys(List<String> serials, Exclusive lock) throws InterruptedException {
+    private void takeKeys(Set<String> ended, MissedMachines missed, Exclusive lock)
+            throws InterruptedException {
         var keys = new AdminKeys(cluster);
-        var ended = new HashSet<>(revoked());
-        ended.addAll(serials);
         if (keys.all().stream().noneMatch(key -> ended.contains(key.serial()))
                 && keys.outdated(cluster.inventory().machines()).isEmpty()) {
             return;
@@ -353,26 +395,15 @@ public final class Operators {
                     keyDelivery.deliver(running(keys.lacking(cluster.inventory().machines())));
             // After the delivery, so that nodes and logins do not edit the same file at once.
             manager.operators().changePolicy(policy -> policy.revokingSshKeys(retired));
-            var byReason = new LinkedHashMap<String, List<String>>();
-            List<Machine> left = keys.outdated(cluster.inventory().machines());
-            for (Machine machine : left) {
+            for (Machine machine : keys.outdated(cluster.inventory().machines())) {
                 BeltException why = failed.get(machine.name());
-                byReason.computeIfAbsent(
-                                why == null
-                                        ? "stopped; the key will be removed when you start the machine"
-                                        : OutcomeSummary.reason(
-                                                new Outcome.Failed<>(machine.name(), why)),
-                                _ -> new ArrayList<>())
-                        .add(machine.name());
-            }
-            if (!left.isEmpty()) {
-                throw new BeltException.PartlyFailed(
-                                CoreProblem.NODES_FAILED,
-                                "the certificate is revoked, but its SSH key is still on "
-                                        + Words.count(left.size(), "machine"),
-                                byReason)
-                        .withDetail(
-                                "run the command again to retry; any command that changes machines also retries");
+                if (why == null) {
+                    missed.add(
+                            machine.name(),
+                            "stopped; the key will be removed when you start the machine");
+                } else {
+                    missed.add(machine.name(), why);
+                }
             }
         });
     }

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterState;
@@ -95,7 +96,11 @@ public final class ServerCertificates {
         }
         var issued = ca.server(pair.getPublic(), machine.name(), names);
         return Optional.of(
-                new NodeSpec.TlsMaterial(ca.rootPem(), issued.pem(), Pem.of(pair.getPrivate())));
+                new NodeSpec.TlsMaterial(
+                        ca.rootPem(),
+                        issued.pem(),
+                        Pem.of(pair.getPrivate()),
+                        cluster.read(RetiredKeys.REVOKED_OPERATORS).orElse("")));
     }
 
     /// Where the operator and other nodes reach a machine's API.

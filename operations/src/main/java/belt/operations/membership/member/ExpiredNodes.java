@@ -35,6 +35,7 @@ public record ExpiredNodes(
 
     /// Ignores machines that do not answer or have a valid certificate.
     public void readmit(List<Machine> machines) throws InterruptedException {
+        new LeftBehindWorkers(apis, polling, progress).readmit(machines);
         List<Machine> expired = expired(machines);
         if (expired.isEmpty()) {
             return;

@@ -9,6 +9,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OpenCreates;
+import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.OperateProblem;
@@ -17,6 +18,7 @@ import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
@@ -26,14 +28,21 @@ public final class RotationChecks {
     private final ClusterKeys keys;
     private final Apis apis;
     private final OpenCreates creates;
+    private final InstantSource clock;
     private final Reporter out;
 
     public RotationChecks(
-            ClusterState cluster, ClusterKeys keys, Apis apis, OpenCreates creates, Reporter out) {
+            ClusterState cluster,
+            ClusterKeys keys,
+            Apis apis,
+            OpenCreates creates,
+            InstantSource clock,
+            Reporter out) {
         this.cluster = cluster;
         this.keys = keys;
         this.apis = apis;
         this.creates = creates;
+        this.clock = clock;
         this.out = out;
     }
 
@@ -139,7 +148,7 @@ public final class RotationChecks {
     }
 
     /// Repeated under the lock, which fetches the changes of other folders.
-    void requireCurrentFolder(Set<KeyKind> kinds) {
+    void requireCurrentFolder(Set<KeyKind> kinds) throws InterruptedException {
         List<KeyKind> owners = kinds.stream().filter(KeyKind::needsOwner).toList();
         if (!owners.isEmpty() && cluster.isPersonal()) {
             throw new BeltException.InvalidInput(
@@ -150,6 +159,7 @@ public final class RotationChecks {
             keys.requireNotRetired(LentKeys.SSH_KEY);
             keys.requireNotRetired(LentKeys.CA_KEY);
         }
+        new OperationRecords(apis).requireNoUpgrade(clock.instant());
         List<ClusterOperation> open = creates.list();
         if (!open.isEmpty() && (!owners.isEmpty() || kinds.contains(KeyKind.NODE_CA))) {
             throw blocked(

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 public record RetiredKeys(Set<String> digests) {
     public static final String FILE = "retired-keys";
 
+    /// The file with the serial numbers of revoked certificates, which provisioning installs.
+    public static final String REVOKED_OPERATORS = "revoked-operators";
+
     public RetiredKeys {
         digests = Set.copyOf(digests);
     }
