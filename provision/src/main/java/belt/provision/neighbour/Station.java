@@ -109,9 +109,12 @@ final class Station implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            boolean closing = isOver();
             end();
             opened.countDown();
-            session.close();
+            if (!closing) { // close() still needs the session
+                session.close();
+            }
         }
     }
 

@@ -34,9 +34,9 @@ final class SessionSettings {
         session.setDaemonThread(true);
     }
 
-    /// Only the variant that starts after the login, with the JDK's zlib.
+    /// Only the variant that starts after the login.
     static void compress(Session session) {
-        session.setConfig("zlib@openssh.com", "com.jcraft.jsch.juz.Compression");
+        session.setConfig("zlib@openssh.com", PacketDeflater.class.getName());
         session.setConfig("compression.c2s", "zlib@openssh.com,none");
     }
 }

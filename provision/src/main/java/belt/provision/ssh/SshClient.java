@@ -81,7 +81,7 @@ public final class SshClient {
     private final SudoPasswords sudoPasswords;
     private final boolean compresses;
     private final JSch jsch = new JSch();
-    private final JumpHosts jumpHosts = new JumpHosts(this::connectThroughJumps);
+    private final JumpHosts jumpHosts;
     private final Map<List<SshIdentity>, Identities> read;
 
     /// The same keys for all targets; none with a passphrase.
@@ -112,6 +112,7 @@ public final class SshClient {
         this.sudoPasswords = sudoPasswords;
         this.read = new ConcurrentHashMap<>();
         this.compresses = false;
+        this.jumpHosts = new JumpHosts(this::connectThroughJumps);
     }
 
     private SshClient(SshClient plain) {
@@ -121,6 +122,7 @@ public final class SshClient {
         this.sudoPasswords = plain.sudoPasswords;
         this.read = plain.read;
         this.compresses = true;
+        this.jumpHosts = plain.jumpHosts;
     }
 
     /// A client that compresses what it sends, if the server allows it. For work that sends scripts to many machines, and few large files.
